@@ -316,7 +316,7 @@ function platformJobs({ secrets, modules }: AppOptions, { audit, files, digests,
     pushUrgentJob(digests),
     sendUrgentSmsJob({ secrets, outgoing }),
     keyRotationJob(secrets, tables),
-    backfillJob([createFileHoldsBackfill(secrets, tables)]),
+    backfillJob([createFileHoldsBackfill(secrets, tables), ...modules.flatMap(({ backfills = [] }) => backfills)]),
     // 03:20 in Asia/Shanghai. It takes minutes, so the job only starts it.
     { name: 'platform.verifyAudit', cron: '20 19 * * *', steps: async () => audit?.verify('nightly') },
     // 08:05, 12:05 and 18:05 in Asia/Shanghai: one digest a day, at the first of them that finds something new.

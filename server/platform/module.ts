@@ -29,6 +29,7 @@ import type { QualityRule, Subject } from './operations/subjects.ts'
 import type { TableDefinition } from './db/tables.ts'
 import type { Task, TaskSource } from './operations/tasks.ts'
 import type { TableReferences } from './references/declarations.ts'
+import type { Backfill } from './events/backfills.ts'
 
 /** The services that the platform passes to modules when the app is created. */
 export interface Services {
@@ -112,6 +113,8 @@ export interface Module {
   /** Starts background work in every process that serves requests. @returns a stop function */
   whileServing?(services: Services): () => void
   projections?: readonly Projection[]
+  /** Work on existing rows that one of its migrations starts. */
+  backfills?: readonly Backfill[]
   /** The module's pending tasks for the caller's post. */
   tasks?: TaskSource
   /** What it counts for the overview; each measure is defined in contract/portal/measures.ts. */

@@ -325,7 +325,9 @@ describe('a terminal', () => {
       )
     const read = async () => [(await countLive('merged', into))['members.member.organisation_id'], await countAt(into)]
     await waitForOpenTransactions(testApp.url)
-    await expect(interleave(() => stepProjection(jobsPool, projection), /update "terminals"\."terminal"/, kill)).rejects.toThrow(/connection/i)
+    await expect(interleave(() => stepProjection(jobsPool, projection), /update "terminals"\."terminal"/, kill)).rejects.toThrow(
+      /connection/i,
+    )
     expect(await read()).toEqual([0, 0])
     await testApp.catchUp()
     expect(await read()).toEqual([2, 1])

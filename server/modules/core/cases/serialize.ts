@@ -231,7 +231,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
     alike,
     ...(warnings && { warnings }),
     ...(kindOf(defined.code) === 'life' && { parts: await listBundleParts(ctx, detail) }),
-    entries: rows.map((row, i) => {
+    entries: rows.slice(0, reader.entryCount).map((row, i) => {
       const [step, side] = [defined.steps[row.step], defined.sides[row.side]]
       const isAbove = detail.organisationId !== null && typeof side === 'object' && 'above' in side
       return {

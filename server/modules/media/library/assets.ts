@@ -156,6 +156,9 @@ export async function trimAsset(ctx: Context, node: Node, id: string, { trim }: 
     throw domainError('WRONG_STATE', '剪辑后配音将无法对齐，请先删除配音。', 'The dubbed tracks would no longer fit. Delete them first.')
   await deleteOutputs(ctx, asset)
   await ctx.query(update('library.asset', { id }, { trimStart, trimEnd }))
+  // A mark before the new start is stored as negative, so that undoing the cut restores it.
+  const shift = (asset.trimStart ?? 0) - (trimStart ?? 0)
+  await ctx.query(sql`update library.comment set at_seconds = round((at_seconds + ${shift})::numeric, 3) where asset_id = ${id}`)
   await queueTranscoding(ctx, id)
   ctx.happened('library.asset.changed', node, id)
 }

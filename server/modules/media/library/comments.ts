@@ -21,13 +21,13 @@ const serialize = (ctx: Context, { id, atSeconds, text, authorName, accountId, c
 const getAsset = (ctx: Context, node: Node, id: string): Promise<AssetRecord> =>
   ctx.get(sql<AssetRecord>`select * from library.asset where id = ${id} and ${new Scope(node.path).covers(sql`path`)}`)
 
-/** Lists an asset's comments in playing order. @throws DomainError NOT_FOUND */
+/** Lists an asset's comments in playing order. One about a part that was cut shows at the start or the end. @throws DomainError NOT_FOUND */
 export async function listComments(ctx: Context, node: Node, assetId: string): Promise<Comment[]> {
-  await getAsset(ctx, node, assetId)
+  const { durationSeconds } = await getAsset(ctx, node, assetId)
   const rows = await ctx.query(
     sql<CommentRecord>`select * from library.comment where asset_id = ${assetId} order by at_seconds, created_at`,
   )
-  return rows.map((row) => serialize(ctx, row))
+  return rows.map((row) => serialize(ctx, { ...row, atSeconds: Math.min(Math.max(row.atSeconds, 0), (durationSeconds ?? Infinity) + 1) }))
 }
 
 /** @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE, INVALID */

@@ -14,7 +14,7 @@ type Page = ReturnsOf<typeof contract.listPartnerships>
 type Row = Page['items'][number]
 type Search = Omit<QueryOf<typeof contract.listWishes>, 'county'>
 type CaseRow = Pick<TableRow<'cases.case'>, 'id' | 'county' | 'procedure' | 'version' | 'state' | 'openedOn' | 'late'> &
-  Pick<Row, 'due' | 'openAt' | 'mayClaim'> & { ownerName: string }
+  Pick<Row, 'due' | 'openAt' | 'mayClaim'> & { ownerName: string; receivedBy: string }
 
 const statesByStage: Record<Row['stage'], string[]> = {
   REVIEW: ['POSTED', 'UNCLAIMED', 'NEEDED', 'REPORTED'],
@@ -27,11 +27,18 @@ const statesByStage: Record<Row['stage'], string[]> = {
 const textOf = (answer: unknown): string => (isChosen(answer) ? answer.name : typeof answer === 'string' ? answer : '')
 
 /** @param providers the names of the units that offer resources, by id */
-function toRow({ county: _county, version, state, ownerName, ...row }: CaseRow, answers: Answers, providers: Map<string, string>): Row {
-  const { what, terms, kind, community, unit, resource, result, spent, contact, until } = answers
+function toRow(
+  { county: _county, version, state, ownerName, receivedBy, ...row }: CaseRow,
+  answers: Answers,
+  providers: Map<string, string>,
+): Row {
+  const { what, terms, kind, community, unit, resource, contact, until } = answers
   const isAgreement = row.procedure === 'co-building'
   // A declined project keeps its last resource.
   const provider = isChosen(resource) && state !== 'NEEDED' ? providers.get(resource.organisationId) : undefined
+  // A unit that was taken off the work does not see another's result.
+  const parties = [null, receivedBy, ...[community, unit, resource].flatMap((party) => (isChosen(party) ? party.organisationId : []))]
+  const { result, photos, spent } = parties.includes(row.openAt) ? answers : {}
   return {
     ...row,
     title: textOf(what ?? terms),
@@ -41,7 +48,7 @@ function toRow({ county: _county, version, state, ownerName, ...row }: CaseRow, 
     stage: contract.partnershipStages.find((stage) => statesByStage[stage].includes(state)) ?? 'ACTIVE',
     stateWords: findProcedure(row.procedure, version)?.states[state]?.words ?? { zh: '', en: '' },
     result: textOf(result),
-    photos: getAttachedFiles(answers),
+    photos: getAttachedFiles({ photos }),
     spent: typeof spent === 'number' ? spent : null,
     contact: isAgreement ? textOf(contact) : '',
     until: textOf(until) || null,
@@ -56,7 +63,7 @@ async function listRows(ctx: Context, services: Services, { condition, openAt, m
   const { clause, toPage } = pageByOffset(search)
   const searchesAnswers = q !== '' || category !== undefined
   const cases = await ctx.query(sql<CaseRow>`
-    select k.id, k.county, k.procedure, k.version, k.state, k.opened_on, k.late, k.due_on as due,
+    select k.id, k.county, k.procedure, k.version, k.state, k.opened_on, k.late, k.due_on as due, k.received_by,
       ${placeName(sql`k.received_by`)} as owner_name, ${openAt} as open_at, ${mayClaim} as may_claim
     from cases.case k where ${condition} and ${stage === undefined ? sql`true` : sql`k.state = any(${statesByStage[stage]}::text[])`}
     order by k.opened_on desc, k.id ${searchesAnswers ? sql`limit ${contract.maxSearchedCases}` : clause}`)

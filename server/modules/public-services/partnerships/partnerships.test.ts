@@ -1,7 +1,7 @@
 /** Tests wishes (微心愿) from posting to result, and the lists of 共建共驻. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { getMyCaseFile } from '#contract/core/caseDocuments'
+import { getCaseFile, getMyCaseFile } from '#contract/core/caseDocuments'
 import { getCase, moveMyCase, openMyCase, revealCase } from '#contract/core/cases'
 import { getShown, getShownFile, listShown } from '#contract/core/publicCases'
 import { putEntry } from '#contract/directory/registers'
@@ -133,6 +133,26 @@ test('the resident sees the photos at once, and the board only after the communi
   expect(await onBoard(caseId)).toMatchObject({ ...result, stage: 'DONE', unitName: '学校党支部' })
   expect((await testApp.stranger.ask(getShownFile, { params })).status).toBe(200)
   expect((await listAt(town, { list: 'projects', stage: 'DONE' })).items).toMatchObject([{ id: caseId, openAt: community.organisationId }])
+})
+
+test('a unit that was taken off a wish sees nothing that is added afterwards', async () => {
+  const caseId = await publishWish()
+  await claim(school, caseId)
+  await community.take(caseId, 'release', { reason: '改由其他单位办理' })
+  const other = await signInAt('邻村党支部')
+  await claim(other, caseId)
+  const fileId = await uploadPicture(other.person)
+  await other.take(caseId, 'finish', { result: '台灯已送到', photos: [{ fileId, name: '台灯.png', mediaType: 'image/png' }] })
+  await community.take(caseId, 'confirm', { consent: false })
+  const read = async (desk: Desk) => {
+    const params = { organisationId: desk.organisationId, caseId }
+    const { state, entries } = await desk.person.call(getCase, { params })
+    const { status } = await desk.person.ask(getCaseFile, { params: { ...params, fileId } })
+    const row = (await listAt(desk, { list: 'projects' })).items.find(({ id }) => id === caseId)
+    return { state, last: entries.at(-1)?.step, status, result: row?.result }
+  }
+  expect(await read(school)).toEqual({ state: 'OVER', last: 'release', status: 404, result: '' })
+  expect(await read(other)).toEqual({ state: 'OVER', last: 'confirm', status: 200, result: '台灯已送到' })
 })
 
 test('a community enters a wish only for its own residents, and is notified of the claim', async () => {

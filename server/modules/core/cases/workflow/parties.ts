@@ -18,6 +18,8 @@ export interface CaseReader {
   keeps?: boolean
   /** The reader has only the receipt and is not identified, so personal numbers are masked. */
   bySecret?: true
+  /** The reader was removed from the case, and sees only this many entries. */
+  entryCount?: number
 }
 
 /** Finds the member whom the answers name for this side. */

@@ -1,6 +1,6 @@
 /** Loads a case for an office with access checks, and validates a user's step before applying it. */
 import { isDeepStrictEqual } from 'node:util'
-import { withPredecessorIds, findPlaces, isStaffed } from '#modules/directory/agencies'
+import { findPlaces, isStaffed, withPredecessors } from '#modules/directory/agencies'
 import type { takeStep } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, hashOf, uuidFromHash, type Node, type Services, sql } from '#platform'
@@ -14,6 +14,7 @@ import { assertOncePerYear, assertMembersOnRoster } from '../open.ts'
 import { assertValidChoicesAndFiles } from '../publicCases.ts'
 import { officeReader, fileSubjectId, isExcludedFromCase, mayReadProcedure, answersMentionName, type CaseReader } from './parties.ts'
 import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
+import { countEntriesUntilRemoval, withoutLaterAnswers } from './removedParties.ts'
 
 type Keys = Pick<Services, 'secrets'>
 type Step = BodyOf<typeof takeStep>
@@ -33,8 +34,9 @@ export async function readOfficeCase(
   const standsIn = sql`t.stands_in_for is not null and (t.done_on is null or not ${isStaffed(sql`t.stands_in_for`, sql`t.may`)})`
   const hasTurn = sql`exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${node.id})`
   const [turns, detail] = await allInOrder([
-    ctx.query(sql<{ side: string; raised: boolean; counters: string[] }>`
-      select t.side, (t.raised and t.done_on is null) or (${standsIn}) as raised, ${withPredecessorIds(node.id)} as counters from cases.turn t
+    ctx.query(sql<{ side: string; raised: boolean; isSelected: boolean; counters: string[] }>`
+      select t.side, (t.raised and t.done_on is null) or (${standsIn}) as raised, not t.raised and t.stands_in_for is null as is_selected,
+        ${withPredecessors(sql`select ${node.id}::uuid`)} as counters from cases.turn t
       where t.case_id = ${caseId} and t.county in (select k.county from cases.case k where k.id = ${caseId}) and t.node_id = ${node.id}`),
     readCaseDetail(ctx, services, sql`k.id = ${caseId} and ${hasTurn}`, lock),
   ])
@@ -44,7 +46,17 @@ export async function readOfficeCase(
   if (fileSubjectId(detail) === ctx.account.subjectId || (await isExcludedFromCase(ctx, detail))) throw new DomainError('NOT_FOUND')
   const raised = turns.flatMap(({ side, raised: now }) => (now ? [side] : []))
   const reader = officeReader(ctx, detail, node, raised, turn.counters)
-  return { whole: redactForReader(detail, reader, ctx.account.name), reader }
+  const whole = redactForReader(detail, reader, ctx.account.name)
+  // A stand-in or a superior has its turn without being selected.
+  const mayBeRemoved = reader.sides.length === 0 && turns.every(({ isSelected }) => isSelected)
+  const entryCount = mayBeRemoved
+    ? countEntriesUntilRemoval(
+        detail,
+        turns.map(({ side }) => side),
+        turn.counters,
+      )
+    : undefined
+  return entryCount === undefined ? { whole, reader } : { whole: withoutLaterAnswers(whole, entryCount), reader: { ...reader, entryCount } }
 }
 
 /**

@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as contract from '#contract/media/library'
 import { getMediaFile, getPlayback } from '#contract/media/playback'
 import { createTestApp, type Person, type TestApp } from '#test-app'
+import { randomUUID } from 'node:crypto'
 import { runFfmpeg, testSignal, uploadAsset } from '../../../../test/drivers/media.ts'
 import { runQueuedJobs } from '../../../../test/harness/passTime.ts'
 import { hasFfmpeg } from './ffmpeg.ts'
@@ -133,8 +134,15 @@ describe.skipIf(!hasFfmpeg())('transcoding', { timeout: 240_000 }, () => {
       await runQueuedJobs(testApp.app, 'library.transcode')
       return Math.round((await reload(id)).durationSeconds ?? 0)
     }
+    for (const atSeconds of [1, 9])
+      await editor.call(contract.putAssetComment, { params: { ...params, commentId: randomUUID() }, body: { atSeconds, text: '画面抖动' } })
+    const listMarks = async () => (await editor.call(contract.listAssetComments, { params })).items.map(({ atSeconds }) => atSeconds)
+    await trim({ start: 3, end: 12 })
+    await trim(null)
+    expect(await listMarks()).toEqual([1, 9])
     expect([await trim({ start: 0, end: 2 }), await trim(null), await trim({ start: 8, end: 12 })]).toEqual([2, 12, 4])
     expect(await getText(id, 'lis.vtt')).toContain('00:00:01.000 --> 00:00:02.000\n撤离')
+    expect(await listMarks()).toEqual([0, 1])
     await editor.call(contract.putAudioTrack, { params: lisu, body: { audioAssetId } })
     const { hlsUrl, audioTracks } = await editor.call(getPlayback, { params: { assetId: id } })
     expect(audioTracks.map(({ label }) => label.zh)).toEqual(['傈僳语'])
