@@ -80,7 +80,7 @@ export class Context {
   }
 
   /**
-   * Ends the snapshot of a read, so that it can update a counter that parallel reads share. Call it after the reading and before any write.
+   * Ends the snapshot of a read, so that it can take a lock or update a counter that parallel reads share. Call it before any write.
    * It does nothing in other transactions and inside `as`.
    */
   async endSnapshot(): Promise<void> {

@@ -308,6 +308,16 @@ describe.each(startingPoints)('data of $name', (startingPoint) => {
       }
     })
 
+    test('applies every earlier merger and closure again without a failure', async () => {
+      const [{ ended = 0 } = {}] = await query<{ ended: number }>(
+        url,
+        'select count(dissolved_on)::int as ended from organisations.organisation',
+      )
+      expect((await query(url, 'select from cascades.pending where old_path is null')).length).toBeGreaterThanOrEqual(ended)
+      await runJobToEnd(upgraded, 'cascades.applyAgain')
+      expect(await query(url, 'select node_id from cascades.pending where due_at <= platform.now()')).toEqual([])
+    })
+
     test('gives every attachment its hold, and loses no file in a sweep', async () => {
       const listFiles = () => query(url, 'select id from platform.file order by id')
       const files = await listFiles()

@@ -9,11 +9,11 @@ create table cascades.pending (
 comment on table cascades.pending is 'A move or an end of an organisation or agency that a job will apply again, for rows that were written while it happened.';
 comment on column cascades.pending.old_path is 'For a move: the path that the organisation had. Null if it has ended.';
 
--- Passes on the work that earlier changes left behind. Moves come first, because the rules for an end find rows by the current path.
+-- Passes on the work that earlier changes left behind. A move left only approvals behind, which expire after a week.
 insert into cascades.pending (node_id, old_path, due_at)
 select a.organisation_id, a.path, platform.now() from organisations.affiliation a
 join organisations.organisation o on o.id = a.organisation_id and o.path <> a.path
-where a.parent_id is distinct from o.parent_id or exists (select from organisations.change c where c.organisation_id = o.id and c.kind = 'MOVE')
+where o.id in (select organisation_id from organisations.change where kind = 'MOVE' and at > platform.now() - interval '8 days')
 group by a.organisation_id, a.path order by length(a.path) desc;
 
 insert into cascades.pending (node_id, due_at)
