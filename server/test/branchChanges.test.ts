@@ -17,7 +17,7 @@ import * as reviews from '#contract/party-life/reviews'
 import { listNotifications } from '#contract/portal/notifications'
 import { putAct } from '#contract/portal/sync'
 import { listMyTasks } from '#contract/portal/tasks'
-import { createTestApp, type TestApp } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { withApproval } from './drivers/approvals.ts'
 import { recordDeath } from './drivers/departures.ts'
 import * as floating from './drivers/floating.ts'
@@ -152,20 +152,25 @@ test('the notice of a merger counts only current members', async () => {
   expect(JSON.stringify(await into.secretary.call(listNotifications))).toContain('2名党员转入')
 })
 
-test('a case that returns to a merged branch goes to its superior', async () => {
+test("a merged branch's pending case goes to its successor, also when it is returned", async () => {
   const [from, into] = [await createBranch(), await createBranch()]
   const town = { who: await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'), at: testApp.node('甲镇党委') }
   const answers = { title: '党费收支', kind: 'PARTY', text: '慰问草果种植户。', reach: 'EVERYBODY', until: '2199-01-01' }
   const caseId = await transfer.openCaseAs({ who: from.secretary, at: from.branch }, 'disclosure', answers)
-  const hasTask = async () => {
+  const hasTask = async (person: Person) => {
     await testApp.catchUp()
     await runJobToEnd(testApp.app, 'cases.keepTime')
-    return (await town.who.call(listMyTasks)).items.some(({ href }) => href?.includes(caseId))
+    return (await person.call(listMyTasks)).items.some(({ href }) => href?.includes(caseId))
   }
   await merge(from.organisationId, into.organisationId)
-  expect(await hasTask()).toBe(true)
-  await transfer.takeStepAs(town, caseId, 'sendBack', { fault: '金额有误' })
-  expect(await hasTask()).toBe(true)
+  expect([await hasTask(town.who), await hasTask(into.secretary)]).toEqual([false, true])
+  await transfer.takeStepAs(
+    { who: await testApp.signIn('BRANCH_SECRETARY', into.branch, { name: '新书记' }), at: into.branch },
+    caseId,
+    'sendBack',
+    { fault: '金额有误' },
+  )
+  expect([await hasTask(town.who), await hasTask(into.secretary)]).toEqual([false, true])
 })
 
 test('a letter of introduction lapses when its branch merges into one of another committee', async () => {

@@ -10,7 +10,7 @@ import {
 } from '#contract/command/warnings'
 import { putEntry } from '#contract/directory/registers'
 import { agencyId } from '#modules/directory/agencies'
-import { insert, sql } from '#platform'
+import { insert, sql, type Node } from '#platform'
 import { dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
@@ -177,11 +177,12 @@ test('an active warning is pushed when its rule becomes more severe, gets anothe
     await office.person.call(putWarningRule, { params, body: { ...body, level, unitId, version } })
     expect.soft(await pushedTo()).toEqual(isPushed ? [person.accountId] : [])
   }
-  await testApp.inside((ctx) =>
-    ctx.query(
-      sql`update agencies.agency set closed_on = platform.today(), successor_id = ${owner.organisationId} where id = ${land.organisationId}`,
-    ),
-  )
+  await testApp.inside(async (ctx) => {
+    const closed = await ctx.get(sql<Node>`
+      update agencies.agency set closed_on = platform.today(), successor_id = ${owner.organisationId} where id = ${land.organisationId} returning *`)
+    ctx.happened('agencies.agency.closed', closed, closed.id, { data: { into: owner.organisationId } })
+  })
+  await testApp.catchUp()
   expect(await pushedTo()).toEqual([owner.person.accountId])
   expect(await owner.waiting()).toContain('处理预警：物资见底')
 })

@@ -241,5 +241,5 @@ test('the briefing is a Word file with the month’s figures, their changes and 
   expect(text).toContain('党员数10名（同比+25.0%，环比+25.0%）')
   expect(text).toContain('六、党费暂无数据')
   expect(Object.keys(parts).filter((name) => /^word\/charts\/chart\d+\.xml$/.test(name))).toHaveLength(2)
-  expect((await township.refusal(contract.getBriefing, { params: { month: '2026-06' } })).fields[0]?.path).toBe('params.month')
+  expect((await township.refusal(contract.getBriefing, { params: { month: '2026-06' } })).fields[0]?.path).toBe('path.month')
 })

@@ -54,7 +54,7 @@ test('an invalid schedule, a distant year and a lower organisation are rejected,
     fields: [{ path: 'body.workdays.0' }],
   })
   expect(await top.refusal(putHolidaySchedule, { params: paramsFor('省委', '2053'), body: schedule })).toMatchObject({
-    fields: [{ path: 'params.year' }],
+    fields: [{ path: 'path.year' }],
   })
   expect((await county.refusal(putHolidaySchedule, { params: paramsFor('甲县委'), body: schedule })).code).toBe('KIND_NOT_APPLICABLE')
   expect((await testApp.stranger.call(listHolidaySchedules)).items).toEqual([])

@@ -40,7 +40,7 @@ export async function putSchedule(ctx: Context, node: Node, year: number, input:
   assertTopOrganisation(node)
   const thisYear = Number(dayOf(ctx.now).slice(0, 4))
   if (year !== thisYear && year !== thisYear + 1) {
-    throw validationError('INVALID', 'params.year', `请选择${thisYear}年或${thisYear + 1}年。`, `Choose ${thisYear} or ${thisYear + 1}.`)
+    throw validationError('INVALID', 'path.year', `请选择${thisYear}年或${thisYear + 1}年。`, `Choose ${thisYear} or ${thisYear + 1}.`)
   }
   assertNoViolation(holidayScheduleProblems({ year, ...input })[0])
   const content = {

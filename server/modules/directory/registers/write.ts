@@ -164,7 +164,7 @@ export async function saveEntry(
   body: BodyOf<typeof contract.putEntry>,
 ): Promise<void> {
   const ownerProblem = findEntryOwnerProblem(register.code, node)
-  if (ownerProblem !== undefined) throw validationError('INVALID', 'params.organisationId', ownerProblem.zh, ownerProblem.en)
+  if (ownerProblem !== undefined) throw validationError('INVALID', 'path.organisationId', ownerProblem.zh, ownerProblem.en)
   const fault = findEntryViolation(ctx, register, body.answers)
   if (fault !== undefined) throw validationError('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
   const answers = normalizeAnswers(register, body.answers, ctx)

@@ -161,7 +161,7 @@ export async function putDraft(
   if (isAgency(node))
     throw validationError(
       'INVALID',
-      'params.organisationId',
+      'path.organisationId',
       '资讯由党组织发布，请切换岗位。',
       'Party organisations publish news. Switch your post.',
     )

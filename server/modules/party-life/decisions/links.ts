@@ -89,7 +89,7 @@ async function describeStage(ctx: Context, detail: CaseDetail, stage: Stage['sta
 export async function listDecisionStages(ctx: Context, services: Services, node: Node, caseId: string): Promise<Stages> {
   const { whole: detail } = await readOfficeCase(ctx, services, node, caseId)
   if (detail.procedure !== 'village-decision')
-    throw validationError('INVALID', 'params.caseId', '请选择四议两公开事项。', 'Choose a case of a major village decision.')
+    throw validationError('INVALID', 'path.caseId', '请选择四议两公开事项。', 'Choose a case of a major village decision.')
   const title = String(detail.life.answers['title']).trim()
   const awaited = await findAwaitedMeeting(ctx, detail)
   const items: Stage[] = []

@@ -131,7 +131,7 @@ function buildReportDraft({
 export async function putOpinion(ctx: Context, stored: StoredRegistration, year: number, text: string): Promise<void> {
   if (year > Number(dayOf(ctx.now).slice(0, 4))) {
     throw new DomainError('INVALID', {
-      fields: [{ path: 'params.year', message: '年份不能晚于当前年度 / the year cannot be in the future' }],
+      fields: [{ path: 'path.year', message: '年份不能晚于当前年度 / the year cannot be in the future' }],
     })
   }
   const host = stored.branchId ?? stored.hostId ?? ''

@@ -33,7 +33,7 @@ export async function putPartner(
   if ((await calculateJwkThumbprint(key)) !== kid) {
     throw validationError(
       'KEY_MALFORMED',
-      'params.kid',
+      'path.kid',
       '编号与公钥不匹配（应为 RFC 7638 校验码）。',
       'The id is not the thumbprint of the key (RFC 7638).',
     )

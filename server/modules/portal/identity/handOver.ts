@@ -107,7 +107,7 @@ async function handOver(
   if (!canBeHandedOver(role))
     throw validationError(
       'INVALID',
-      'params.postId',
+      'path.postId',
       '该岗位随本人身份确定，不能交接。请选择其他岗位。',
       'This role is personal and cannot be handed over. Select another role.',
     )

@@ -99,7 +99,7 @@ export async function putItem(
       throw validationError('INVALID', `body.${field}`, `请从这些值中选择：${options.join('、')}。`, `Choose one of ${options.join(', ')}.`)
   }
   if (getItemVersions(code)[0]?.example === true)
-    throw validationError('INVALID', 'params.code', '示例事项不能修改，请新增事项。', 'An example cannot be changed. Add a new item.')
+    throw validationError('INVALID', 'path.code', '示例事项不能修改，请新增事项。', 'An example cannot be changed. Add a new item.')
   await lockCatalogue(ctx)
   const catalogue = await listLatestItems(ctx)
   const latest = catalogue.get(code)

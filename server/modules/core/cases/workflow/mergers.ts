@@ -8,6 +8,9 @@ import { findStepHooks } from './stepHooks.ts'
 /** A confidential case may be about the successor, so the superior takes it. */
 const confidentialCodes = procedures.flatMap(({ code, sealed, confided }) => (sealed === true || confided !== undefined ? [code] : []))
 
+/** An election ends with its branch. */
+const notHandedOver = [...confidentialCodes, 'election']
+
 /** SQL: turn `t` belongs to an open case of none of these procedures. */
 const isOpenExcept = (codes: readonly string[]): RawBuilder<boolean> => sql`exists (
   select from cases.case k where (k.county, k.id) = (t.county, t.case_id) and k.closed_on is null and k.procedure <> all(${codes}::text[]))`
@@ -18,7 +21,7 @@ const awaitsOnlyOwnOffice = sql<boolean>`t.done_on is null and not exists (
 
 /** Moves the open cases that the branch owns or takes part in. Deadlines stay as they are. */
 async function handOverOpenCases(ctx: Context, { from, into }: NodeChange): Promise<void> {
-  const staying = [...confidentialCodes]
+  const staying = [...notHandedOver]
   for (const { code } of procedures) if (await findStepHooks(ctx, code)?.staysAfterMerger?.(ctx, from, into)) staying.push(code)
   const cases = await ctx.query(sql<{ county: string; id: string }>`
     select distinct county, case_id as id from cases.turn t where node_id = ${from.id} and ${isOpenExcept(staying)} order by 1, 2`)
@@ -55,9 +58,6 @@ const escalation = {
   }),
   run: (ctx: Context, { from }: NodeChange) => recheckCasesAt(ctx, [from.id]),
 } as const
-
-/** An election ends with its branch. */
-const notHandedOver = [...confidentialCodes, 'election']
 
 export const officeReference: Reference = nodeReference(
   {

@@ -108,7 +108,7 @@ function writeSection({ subject, totals, trend, byUnit }: SubjectFigures, langua
  */
 export async function writeBriefing(asker: Asker, period: MonthRange, language: Language): Promise<{ title: string; content: Buffer }> {
   const { subjects, today, duties } = await asker.within(async (ctx) => {
-    resolvePeriod(period, dayOf(ctx.now), 'params.month')
+    resolvePeriod(period, dayOf(ctx.now), 'path.month')
     const available = await listSubjectsFor(ctx, asker.node)
     await assertSubjectsReady(ctx, asker, available)
     const counts = await sumMeasures(ctx, [asker.node], ['dutiesMissed', 'dutiesDue'], period)

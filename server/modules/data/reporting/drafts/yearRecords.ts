@@ -89,7 +89,7 @@ export async function loadYearRecords(asker: Asker, year: number): Promise<YearR
     if (dayOf(ctx.now) <= yearEnd(year - 1))
       throw validationError(
         'INVALID',
-        'params.year',
+        'path.year',
         '该年度尚未开始，请选择今年或更早的年度。',
         'This year has not begun. Choose this year or an earlier one.',
       )
