@@ -17,6 +17,12 @@ function stepsOf(from: string, index: number): [string, Step][] {
   ]
 }
 
+const route = {
+  stages: { words: say('审批级数', 'Approval levels'), type: 'number', between: [1, 3], brought: true },
+  second: { words: say('二级审批单位', 'Second approver'), type: 'entry', brought: true },
+  third: { words: say('三级审批单位', 'Third approver'), type: 'entry', brought: true },
+} as const
+
 const within = 'FORM-APPROVAL.decide'
 
 export const formApproval = procedure<Procedure>({
@@ -41,10 +47,9 @@ export const formApproval = procedure<Procedure>({
     reply: {
       title: { words: say('表单名称', 'Form'), type: 'text', brought: true, listed: true },
       sender: { words: say('提交方', 'Sender'), type: 'text', brought: true, listed: true },
-      stages: { words: say('审批级数', 'Approval levels'), type: 'number', between: [1, 3], brought: true },
-      second: { words: say('二级审批单位', 'Second approver'), type: 'entry', brought: true },
-      third: { words: say('三级审批单位', 'Third approver'), type: 'entry', brought: true },
+      ...route,
     },
+    route,
     opinion: { opinion: { words: say('审批意见', 'Opinion'), type: 'text', optional: true } },
     reason: { reason: { words: say('原因', 'Reason'), type: 'text' } },
   },
@@ -61,6 +66,15 @@ export const formApproval = procedure<Procedure>({
   steps: {
     ...Object.fromEntries(stages.flatMap(stepsOf)),
     resubmit: { words: say('修改后重新提交', 'Resubmitted'), from: 'RETURNED', by: 'machine', to: 'FIRST', anytime: true },
+    reroute: {
+      words: say('上级变更，重新审批', 'Restarted under a new superior'),
+      from: stages,
+      by: 'machine',
+      to: 'FIRST',
+      form: 'route',
+      most: 10,
+      anytime: true,
+    },
     withdraw: {
       words: say('填写人撤回', 'Withdrawn by the sender'),
       from: [...stages, 'RETURNED'],

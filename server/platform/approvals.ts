@@ -7,7 +7,7 @@ import type { Operation } from '#contract/operation'
 import { holds, isOffice, type Permission, permissionsOf, roleNames, roles } from '#contract/roles'
 import { auditWithAddress } from './auth/staff/audit.ts'
 import { requireRecentAuth } from './operations/authorize.ts'
-import { type Caller, onBehalfOf, type Node } from './db/caller.ts'
+import { type Caller, onBehalfOf, type Node, type Post } from './db/caller.ts'
 import type { Context } from './db/context.ts'
 import { type RawBuilder, sql } from './db/database.ts'
 import { domainError, DomainError, type LocalizedText } from './runtime/errors.ts'
@@ -59,7 +59,11 @@ export interface ApprovalRequest {
 }
 
 /** What is sealed with a request. The requester's network address is for the audit row of the approved operation. */
-type StoredInput = OperationInput & { address?: string | undefined }
+type StoredInput = OperationInput & {
+  address?: string | undefined
+  /** The node was in the requester's scope. Some requests are decided at a superior instead. */
+  wasInScope?: boolean
+}
 
 /** Adds a missing full stop, so that another sentence can follow. */
 const withFullStop = (sentence: string, stop: string): string => (/[。！？.!?]$/.test(sentence) ? sentence : `${sentence}${stop}`)
@@ -141,7 +145,7 @@ async function insertRequest(ctx: Context, { secrets }: Pick<Services, 'secrets'
   const { open } = await ctx.get(sql<{ open: number }>`
     select count(*)::int as open from platform.agreement where account_id = ${ctx.account.id} and state = 'ASKED' and good_until > ${ctx.now}`)
   if (open >= maxPending) throw tooManyPendingError()
-  const stored: StoredInput = fetched ? asked : { ...asked, address: ctx.caller.address }
+  const stored: StoredInput = fetched ? asked : { ...asked, address: ctx.caller.address, wasInScope: ctx.scope.contains(node.path) }
   const description = { zh: about.zh + beside.zh, en: `${about.en} ${beside.en}`.trim() }
   await ctx.query(sql`
     insert into platform.agreement (county, id, operation, needs, node_id, path, about, asked_sealed, hash, matter, account_id, post_id, by_name, concerns, fetched,
@@ -216,8 +220,8 @@ export async function withdrawApproval(ctx: Context, id: string): Promise<void> 
   if (before === undefined) throw alreadyDecidedError()
 }
 
-const mayDecideAt = ({ account }: Context, needs: Permission, path: string): boolean =>
-  account.posts.some(({ role, node }) => isOffice(role) && path.startsWith(node.path) && holds(role, needs, path === node.path))
+const findDecidingPost = ({ account }: Context, needs: Permission, path: string): Post | undefined =>
+  account.posts.find(({ role, node }) => isOffice(role) && path.startsWith(node.path) && holds(role, needs, path === node.path))
 
 /** SQL: is this request pending, and may the caller decide it in any of their officer posts? */
 function awaitsCallerSql(ctx: Context): RawBuilder<boolean> {
@@ -259,8 +263,9 @@ export async function decideApproval(
   const approval = await ctx.find(sql<Approval>`select ${columns} from platform.agreement where id = ${id} and ${awaitsCallerSql(ctx)}`)
   if (approval === undefined) throw new DomainError('NOT_FOUND')
   // The stored path follows a move a moment later, and the former superior must not decide meanwhile.
-  const current = await services.hierarchy.find(ctx, approval.nodeId)
-  if (current !== undefined && !mayDecideAt(ctx, approval.needs, current.path)) throw new DomainError('NOT_FOUND')
+  const { path } = (await services.hierarchy.find(ctx, approval.nodeId)) ?? approval
+  const decidingPost = findDecidingPost(ctx, approval.needs, path)
+  if (decidingPost === undefined) throw new DomainError('NOT_FOUND')
   const row = await ctx.get(sql<{ sealed: Buffer; postId: string }>`
     update platform.agreement set state = ${agreed ? 'AGREED' : 'REFUSED'}, decided_by = ${ctx.account.id}, decided_by_name = ${ctx.account.name},
       decided_at = ${ctx.now}, reason = ${reason}
@@ -269,11 +274,15 @@ export async function decideApproval(
   emitApprovalEvent(ctx, { id, node, operation: { id: approval.operation } }, agreed ? 'agreed' : 'refused')
   const operation = operations.find((one) => one.id === approval.operation)
   if (agreed && !approval.fetched && operation !== undefined) {
-    const { address, ...input } = JSON.parse(services.secrets.open(row.sealed)) as StoredInput
+    const { address, wasInScope = false, ...input } = JSON.parse(services.secrets.open(row.sealed)) as StoredInput
     const requester = { ...(await loadRequester(ctx, services, approval, row.postId)), ...(address !== undefined && { address }) }
-    await services.perform(ctx, operation, requester, input).catch((error: unknown) => {
-      throw error instanceof DomainError && error.code === 'AGREEMENT_NEEDED' ? staleApprovalError() : error
-    })
+    // If the node has moved out of the requester's scope since, the operation runs with the approver's.
+    const hasMovedAway = wasInScope && requester.post !== null && !path.startsWith(requester.post.node.path)
+    await services
+      .perform(ctx, operation, hasMovedAway ? { ...requester, post: decidingPost } : requester, input)
+      .catch((error: unknown) => {
+        throw error instanceof DomainError && error.code === 'AGREEMENT_NEEDED' ? staleApprovalError() : error
+      })
     // An approval is single-use, even if the operation had nothing left to do.
     await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${approval.county} and id = ${id}`)
   }

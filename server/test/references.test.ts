@@ -24,7 +24,7 @@ import { smallTree } from './harness/tree.ts'
 
 const county = '532530'
 const today = dayOf(new Date())
-const unusedNames = Array.from({ length: 20 }, (_, n) => `第${n}党支部`)
+const unusedNames = Array.from({ length: 24 }, (_, n) => `第${n}党支部`)
 let testApp: TestApp
 
 beforeAll(async () => {
@@ -58,6 +58,7 @@ async function commitChange({ id }: Node, change: Change): Promise<void> {
 
 async function settle(): Promise<void> {
   await testApp.catchUp()
+  await runQueuedJobs(testApp.app, 'forms.rerouteApproval')
   for (const name of ['elections.endLapsed', 'cases.keepTime']) await runJobToEnd(testApp.app, name)
   await testApp.catchUp()
 }
@@ -76,6 +77,7 @@ const applyAgain = async (): Promise<void> => {
 const testedElsewhere: Readonly<Record<string, string>> = {
   'cases.case.about_id': 'agencies/closing.test.ts',
   'cases.case.received_by': 'the tests of elections',
+  'forms.reply.sender_node_id': 'the test of a 请示 below',
   'transfers.transfer.branch_id': 'the tests of transfers',
   'floating.registration.host_id dissolved': 'the tests of floating',
   'floating.registration.branch_id dissolved': 'the tests of floating',
@@ -169,7 +171,7 @@ describe('on data with a live row for every rule', () => {
 
 test('after a move to another county, the new superior decides a waiting rename and the former one cannot', async () => {
   const branch = nextBranch()
-  const [author, former, next] = [await adminOf('省委', '申请人'), await adminOf('甲县委'), await adminOf('乙县委')]
+  const [author, former, next] = [await adminOf('甲镇党委', '申请人'), await adminOf('甲县委'), await adminOf('乙县委')]
   const rename = { kind: 'RENAME' as const, name: '新寨村党支部', shortName: '新寨村党支部' }
   await author.person.refusal(putChange, { params: { organisationId: branch.id, changeId: randomUUID() }, body: documentOf(rename) })
   const awaiting = async ({ person }: Desk) => (await person.call(listAgreements)).others.map(({ id }) => id)
@@ -182,6 +184,33 @@ test('after a move to another county, the new superior decides a waiting rename 
   expect((await next.person.call(listNotifications, { query: {} })).items.map(({ kind }) => kind)).toContain('identity.toAgree')
   expect(await next.person.call(decideAgreement, approval)).toMatchObject({ state: 'DONE' })
 })
+
+test.each([['SUPERIOR', 'OWNER'] as const, ['OWN', 'SUPERIOR'] as const])(
+  'after a move, a waiting and a returned 请示 for %s and %s go to the new superior',
+  async (...approvals) => {
+    const branch = nextBranch()
+    const [own, former, next] = [await secretaryOf(branch), await adminOf('甲镇党委'), await adminOf('乙镇党委')]
+    const sender = await testApp.signIn('RECORDER', branch)
+    const form = await publish(await adminOf('省委'), designOf({ title: '请示', audience: 'ORGANISATIONS', repeatable: true, approvals }))
+    const [waiting, returned] = [replyTo(form.id, { visits: 1 }), replyTo(form.id, { visits: 2 })]
+    const stage = approvals.indexOf('SUPERIOR') + 1
+    const passOwn = async (id: string) => stage === 2 && (await own.take(id, 'approve1'))
+    for (const reply of [waiting, returned]) await passOwn((await sender.call(forms.putReply, reply)).id)
+    await former.take(returned.params.replyId, `return${stage}`, { reason: '请补充说明' })
+    await commitChange(branch, { kind: 'MOVE', newParentId: next.organisationId })
+    await settle()
+    testApp.app.services.forget()
+    for (const { params } of [waiting, returned]) expect((await former.person.ask(forms.getReply, { params })).status).toBe(404)
+    await sender.call(forms.putReply, { ...returned, body: { ...returned.body, revision: 1, answers: { visits: 3 } } })
+    for (const { params } of [waiting, returned]) {
+      await passOwn(params.replyId)
+      expect((await former.person.ask(getCase, { params: { organisationId: former.organisationId, caseId: params.replyId } })).status).toBe(
+        404,
+      )
+      await next.take(params.replyId, `approve${stage}`)
+    }
+  },
+)
 
 describe('the successor of a merged branch', () => {
   async function sendNotice(...recipients: Node[]): Promise<string> {

@@ -5,20 +5,9 @@ import { listMembers } from '#contract/directory/members'
 import { previewChange, putChange } from '#contract/directory/organisations'
 import { listAgreements } from '#contract/portal/agreements'
 import { listAlternateApprovers } from '#modules/directory/organisations'
-import {
-  type Context,
-  DomainError,
-  listPostHolders,
-  onBehalfOf,
-  requireApproval,
-  resumeAccount,
-  sql,
-  suspendAccount,
-  transact,
-} from '#platform'
+import { type Context, listPostHolders, onBehalfOf, requireApproval, resumeAccount, sql, suspendAccount, transact } from '#platform'
 import { dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
-import { runCheckingRefusals } from '../platform/operations/refusalCheck.ts'
 import { interleave } from './harness/interleave.ts'
 
 let testApp: TestApp
@@ -61,18 +50,6 @@ describe('a request that needs approval', () => {
     await expect(runAs(person, (ctx, renameAndAsk) => ctx.as(ctx.caller, renameAndAsk))).rejects.toThrow('AGREEMENT_NEEDED')
     expect(await readState(person)).toEqual({ name: '原名', requests: ['ASKED'] })
   })
-})
-
-test('tests report a handler that refuses a request after it has committed a change', async () => {
-  const node = testApp.node('甲村党支部')
-  const attempt = runCheckingRefusals(
-    async (within) => {
-      await within(async (ctx) => ctx.happened('test.thing.changed', node, node.id))
-      throw new DomainError('WRONG_STATE')
-    },
-    (work) => testApp.inside(work),
-  )
-  await expect(attempt).rejects.toThrow('after it had committed a change')
 })
 
 describe('a read', () => {

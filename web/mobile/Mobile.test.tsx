@@ -4,6 +4,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { navigate } from 'wouter/use-browser-location'
 import { getProcedure } from '#contract/core/procedures'
 import * as floating from '#contract/party-life/floating'
+import { putFile } from '#contract/portal/files'
 import { demoId } from '#modules/directory/organisations'
 import type { CompiledCondition, Field } from '#procedures'
 import { addDays, dayOf } from '#rules'
@@ -139,4 +140,14 @@ describe('concurrent edits', () => {
     await expect.poll(() => textsOf('[role=alert]').join()).toContain('已被他人修改')
     expect(await branch.call(floating.getRegistration, { params })).toMatchObject({ note: '每周通话', expectedBackOn: null })
   })
+})
+
+test('an unused upload is deleted after a confirmation', async () => {
+  const upload = { params: { fileId: crypto.randomUUID() }, query: { name: '旧通知.pdf' }, body: Buffer.from('%PDF-1.4\n%%EOF') }
+  await (await signInApi(member, 'MEMBER')).call(putFile, upload)
+  await render('/my-data/unused-files', member)
+  await screen.findByRole('heading', { name: '旧通知.pdf' })
+  await press('删除')
+  await press('确认删除')
+  expect(await screen.findByText('没有未使用的文件')).toBeDefined()
 })

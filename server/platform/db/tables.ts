@@ -23,7 +23,7 @@ export type TableDefinition = {
   sealed?: readonly EncryptedColumn[]
   /** Where its rows contain the ids of files. */
   files?: FileColumns
-  /** The columns that point at an organisation or an agency. */
+  /** The columns that point at a node. */
   references?: References
 } & ({ placement: 'reference' | 'local' } | { placement: 'distributed'; by: 'county' | 'account_id' })
 
@@ -76,7 +76,7 @@ export const platformTables: TableDefinition[] = [
     table: 'platform.post',
     placement: 'local',
     open: 'read to determine the scope',
-    references: { node_id: nodeHandledBy('the members module ends the posts of an organisation, and closing an agency ends its own') },
+    references: { node_id: nodeHandledBy('the module that ends a node also ends its posts') },
   },
   { table: 'platform.session', placement: 'local', open: 'read before authentication' },
   {

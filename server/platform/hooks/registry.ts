@@ -1,7 +1,6 @@
 /** The hook implementations of one app. A pool carries the registry, and `transact` passes it to every `Context`. */
-import { type Hook, type HookId, type HookImplementation, type SingleHook, singleKey } from './hook.ts'
+import { type Hook, type HookId, type HookImplementation, type SingleHook, singleKey, defineHook } from './hook.ts'
 import { legacyMapOf, runProvides } from './legacy.ts'
-import { referencesHook, type TableReferences } from '../references/declarations.ts'
 
 /** Read-only access to hook implementations. */
 export class HookRegistry {
@@ -24,13 +23,16 @@ export class HookRegistry {
   }
 }
 
+/** Each module's `tables` and `references`. The registry fills it, so that any transaction can read the declarations. */
+export const tablesHook = defineHook<readonly { table: string }[]>('platform.tables')
+
 /** The part of a `Module` that the registry reads. */
 interface HookProvider {
   name: string
   hooks?: readonly HookImplementation[]
   provides?(): void
-  tables?: readonly TableReferences[]
-  references?: readonly TableReferences[]
+  tables?: readonly { table: string }[]
+  references?: readonly { table: string }[]
 }
 
 function assertNoDuplicates(modules: readonly HookProvider[]): void {
@@ -58,7 +60,7 @@ export function createHookRegistry(modules: readonly HookProvider[]): HookRegist
       if (!isDefault || !entriesOf(hook).has(key)) entriesOf(hook).set(key, value)
       legacyMapOf(hook).mirror(implementation)
     }
-    entriesOf(referencesHook).set(module.name, [...(module.tables ?? []), ...(module.references ?? [])])
+    entriesOf(tablesHook).set(module.name, [...(module.tables ?? []), ...(module.references ?? [])])
     runProvides(module, entriesOf)
   }
   return new HookRegistry((hook) => legacyMapOf(hook).applyOverrides(entriesOf(hook)))

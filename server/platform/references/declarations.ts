@@ -1,19 +1,18 @@
-/** What a column does when the organisation or agency that it points at moves or ends. CONTRIBUTING.md shows how to declare one. */
+/** What a column does when the node that it points at moves or ends. CONTRIBUTING.md shows how to declare one. */
 import type { Node } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import type { RawBuilder } from '../db/database.ts'
-import { defineHook } from '../hooks/hook.ts'
 import type { LocalizedText } from '../runtime/errors.ts'
 
-/** An organisation is merged, dissolved or split. An agency is closed, and always has a successor. */
-export type ChangeKind = 'merged' | 'dissolved' | 'split' | 'closed'
+/** A node is `merged` or `closed` into a successor, and `dissolved` without one. Only a rule with `run` can be for `moved`. */
+export type ChangeKind = 'moved' | 'merged' | 'dissolved' | 'split' | 'closed'
 
 export interface NodeChange {
   kind: ChangeKind
   from: Node
-  /** The successor, the new part of a split, or the parent of a dissolved node. It has its current path. */
+  /** The successor, the new part of a split, or the parent of a moved or dissolved node. It has its current path. */
   into: Node
-  /** The day on which the change took effect, Asia/Shanghai. */
+  /** The day on which the change took effect, or today for a move. Asia/Shanghai. */
   on: string
   /** The data of the change's event; empty when the change is applied again. */
   details: Readonly<Record<string, unknown>>
@@ -59,6 +58,8 @@ export interface Reference {
   /** `node` is an id. A `path` is rewritten when its node or a superior moves, and a `pastPath` is not. */
   to: 'node' | 'path' | 'pastPath'
   rules: readonly ReferenceRule[]
+  /** SQL: does row `t` point at this node? For JSON or an array, whose rules then need `run`. Default: the column equals it. */
+  pointsAt?: (node: Node) => RawBuilder<boolean>
   /** Why it needs no rule. */
   reason?: string
 }
@@ -83,6 +84,3 @@ export interface TableReferences {
   table: string
   references?: References | undefined
 }
-
-/** The tables of all modules, and their rules for the tables of others. `createHookRegistry` fills it from the modules. */
-export const referencesHook = defineHook<readonly TableReferences[]>('platform.references')

@@ -3,30 +3,23 @@ import { type Node, Scope } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
 import { platformTables } from '../db/tables.ts'
-import {
-  type ChangeKind,
-  type NodeChange,
-  type Reference,
-  type ReferenceRule,
-  referencesHook,
-  type TableReferences,
-} from './declarations.ts'
+import type { ChangeKind, NodeChange, Reference, ReferenceRule, TableReferences } from './declarations.ts'
+import { tablesHook } from '../hooks/registry.ts'
 
 /** A rule with the column that declares it. */
-export interface ColumnRule {
+export interface ColumnRule extends Pick<Reference, 'to' | 'pointsAt'> {
   table: string
   column: string
-  to: Reference['to']
   rule: ReferenceRule
 }
 
-const listTables = ({ hooks }: Pick<Context, 'hooks'>): TableReferences[] => [...platformTables, ...hooks.all(referencesHook).flat()]
+const listTables = ({ hooks }: Pick<Context, 'hooks'>): TableReferences[] => [...platformTables, ...hooks.all(tablesHook).flat()]
 
 /** Lists the rules for one kind of change, in the order of the modules and their tables. */
 export const listRules = (ctx: Pick<Context, 'hooks'>, kind: ChangeKind): ColumnRule[] =>
   listTables(ctx).flatMap(({ table, references = {} }) =>
-    Object.entries(references).flatMap(([column, { to, rules }]) =>
-      rules.filter(({ on }) => on.includes(kind)).map((rule) => ({ table, column, to, rule })),
+    Object.entries(references).flatMap(([column, { rules, ...target }]) =>
+      rules.filter(({ on }) => on.includes(kind)).map((rule) => ({ ...target, table, column, rule })),
     ),
   )
 
@@ -58,13 +51,13 @@ export async function applyMove(ctx: Context, oldPath: string, newPath: string):
 }
 
 /** SQL: is `t` one of the rule's rows at this node? @param into leaves out the rows that it already has */
-function isAffectedSql({ table, column, to, rule }: ColumnRule, from: Node, into?: Node): RawBuilder<boolean> {
-  const pointsAt = (row: string, node: Node) => sql`${sql.ref(`${row}.${column}`)} = ${to === 'node' ? node.id : node.path}`
-  const conditions = [pointsAt('t', from), sql`(${rule.isLive?.(from) ?? sql`true`})`]
+function isAffectedSql({ table, column, to, pointsAt, rule }: ColumnRule, from: Node, into?: Node): RawBuilder<boolean> {
+  const equals = (row: string, node: Node) => sql`${sql.ref(`${row}.${column}`)} = ${to === 'node' ? node.id : node.path}`
+  const conditions = [pointsAt?.(from) ?? equals('t', from), sql`(${rule.isLive?.(from) ?? sql`true`})`]
   if (into !== undefined && 'uniqueBy' in rule) {
     const isEqual = (rule.uniqueBy ?? []).map((name) => sql`${sql.ref(`other.${name}`)} = ${sql.ref(`t.${name}`)}`)
     conditions.push(
-      sql`not exists (select from ${sql.table(table)} other where ${sql.join([pointsAt('other', into), ...isEqual], sql` and `)})`,
+      sql`not exists (select from ${sql.table(table)} other where ${sql.join([equals('other', into), ...isEqual], sql` and `)})`,
     )
   }
   return sql`${sql.join(conditions, sql` and `)}`

@@ -8,9 +8,9 @@ import {
   sql,
   type TableDefinition,
   transact,
+  readRecordFiles,
+  systemOwner,
 } from '#platform'
-import { readRecordFiles } from '../../platform/files/holdBackfill.ts'
-import { systemOwner } from '../../platform/files/owners.ts'
 
 /** Logs and receipts name a file without needing it. */
 const logTables = ['platform.file', 'platform.event', 'platform.audit', 'sync.act']

@@ -309,11 +309,8 @@ describe.each(startingPoints)('data of $name', (startingPoint) => {
     })
 
     test('applies every earlier merger and closure again without a failure', async () => {
-      const [{ ended = 0 } = {}] = await query<{ ended: number }>(
-        url,
-        'select count(dissolved_on)::int as ended from organisations.organisation',
-      )
-      expect((await query(url, 'select from cascades.pending where old_path is null')).length).toBeGreaterThanOrEqual(ended)
+      const ended = await query(url, 'select id from organisations.organisation where dissolved_on is not null')
+      expect(await query(url, 'select node_id as id from cascades.pending')).toEqual(expect.arrayContaining(ended))
       await runJobToEnd(upgraded, 'cascades.applyAgain')
       expect(await query(url, 'select node_id from cascades.pending where due_at <= platform.now()')).toEqual([])
     })

@@ -1,10 +1,11 @@
 /** Announcements (通知公告): notices to lower organisations, which sign for them. */
 import { announcementStates } from '#contract/administration/announcements'
-import { lazySeed, type Module, nodeHandledBy, nodeReference, sql } from '#platform'
+import { lazySeed, type Module, nodeReference, sql } from '#platform'
 import { continueDelivery, deliveryJobName, deliveryKinds } from './delivery.ts'
 import { routes } from './routes.ts'
 import { sendNextScheduled } from './schedule.ts'
 import { listAnnouncementTasks } from './tasks.ts'
+import { audienceReference } from './references.ts'
 
 export { searchAnnouncements } from './search.ts'
 
@@ -23,7 +24,7 @@ export const announcements: Module = {
           policy: 'follow',
           what: { zh: '份起草或发出的通知', en: 'drafted or sent announcements' },
         }),
-        audience: nodeHandledBy('resolved to recipients on delivery'),
+        audience: audienceReference,
       },
     },
     {

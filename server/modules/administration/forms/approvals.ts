@@ -24,9 +24,8 @@ import { withPeriod } from './periods.ts'
 import { officerRoles, listOwnSenders, type Respondent } from './respondents.ts'
 import { type Decision, describeReply, type Keys, type ReplyState, selectReplies } from './storage.ts'
 
-/** Lists the approving offices in order, each once. */
-async function resolveApprovers(ctx: Context, { approvals }: FormDesign, { owner, post }: Respondent): Promise<Node[]> {
-  const ownId = post?.node.id ?? owner.id
+/** Lists the approving offices in order, each once. @param ownId the sender's office */
+export async function resolveApprovers(ctx: Context, { approvals }: FormDesign, owner: Node, ownId = owner.id): Promise<Node[]> {
   const offices = await resolveOffices(
     ctx,
     { sides: { superior: { may: 'decide:case', above: true } } },
@@ -41,6 +40,12 @@ async function resolveApprovers(ctx: Context, { approvals }: FormDesign, { owner
 
 const toChosen = ({ id, name }: Node): Chosen => ({ entryId: id, name, organisationId: id })
 
+/** The answers that tell the case its later approvers. */
+export const toRoute = (approvers: readonly Node[]): Answers => {
+  const [, second, third] = approvers
+  return { stages: approvers.length, ...(second && { second: toChosen(second) }), ...(third && { third: toChosen(third) }) }
+}
+
 /** @throws DomainError ID_TAKEN if another case has the id of the reply */
 export async function openApproval(
   ctx: Context,
@@ -49,15 +54,13 @@ export async function openApproval(
   respondent: Respondent,
 ): Promise<void> {
   if ((await ctx.find(sql`select from cases.case where id = ${id}`)) !== undefined) throw new DomainError('ID_TAKEN')
-  const approvers = await resolveApprovers(ctx, design, respondent)
-  const [first = respondent.owner, second, third] = approvers
+  const approvers = await resolveApprovers(ctx, design, respondent.owner, respondent.post?.node.id)
+  const [first = respondent.owner] = approvers
   const answers = {
     title: describeReply(design, replyAnswers),
     // Superiors see listed answers behind their statistics.
     ...(!design.sensitive && { sender: respondent.organisationId === null ? ctx.account.name : respondent.post?.node.name }),
-    stages: approvers.length,
-    ...(second && { second: toChosen(second) }),
-    ...(third && { third: toChosen(third) }),
+    ...toRoute(approvers),
     senderIds: [ctx.account.id],
   }
   // Without an account on this entry, the engine sends the sender no link to the case, which only approvers can open.

@@ -8,6 +8,7 @@ import { collectionHooks } from './collections.ts'
 import { listNewFormTasks } from './newForms.ts'
 import { erasePersonalReplies, listPersonalReplyFileIds, listPersonalReplyRows } from './personalReplies.ts'
 import { routes } from './routes.ts'
+import { rerouteApprovalJob, senderNodeReference } from './reroute.ts'
 
 export const forms: Module = {
   name: 'forms',
@@ -43,12 +44,13 @@ export const forms: Module = {
           isLive: () => sql`t.state not in ('WITHDRAWN', 'REJECTED')`,
           what: { zh: '份填写记录', en: 'form replies' },
         }),
-        sender_node_id: nodeHistory,
+        sender_node_id: senderNodeReference,
       },
     },
     { table: 'forms.reminder', placement: 'local', open: 'no persons', references: { unit_id: nodeHistory } },
   ],
   handlers: routes,
+  jobs: (services) => [rerouteApprovalJob(services)],
   hooks: [
     ...collectionHooks,
     caseStepsHook.implement('form-approval', approvalHooks),

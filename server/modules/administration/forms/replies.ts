@@ -41,6 +41,7 @@ import {
   toReplyRow,
 } from './storage.ts'
 import { assertOpenAt, assertOwnAttachments, assertRecentVersion, getReleasedVersion, parseAnswers, writtenAt } from './validateReply.ts'
+import { rerouteApproval } from './reroute.ts'
 
 type ReplyInput = BodyOf<typeof contract.putReply>
 
@@ -158,7 +159,10 @@ async function correctReply(
       version = ${version}, state = 'SUBMITTED', decision_sealed = null
     where id = ${id}`)
   await holdFiles(ctx, 'forms.reply', id, answers)
-  if (design.approvals.length > 0) await moveCase(ctx, services, id, 'resubmit', { senderIds: [ctx.account.id] })
+  if (design.approvals.length > 0) {
+    await moveCase(ctx, services, id, 'resubmit', { senderIds: [ctx.account.id] })
+    await rerouteApproval(ctx, services, id)
+  }
   if (state === 'RETURNED' && reply.senderId !== null) await deleteReminder(ctx, form.id, reply.senderId)
   ctx.happened('forms.reply.submitted', await getOwner(ctx, form), id)
 }

@@ -120,7 +120,10 @@ test('called units progress independently, and an unresponsive unit does not blo
   expect(await pendingTitles(housing, estate)).toEqual(['', '吹哨报到：待应哨'])
   await community.take(id, 'release', { whom: await asChoice(estate), reason: '已经通了，不用来了' })
   expect([await pendingTitles(housing, estate), await community.waiting()]).toEqual([['', ''], ['吹哨报到：待评价']])
+  expect((await estate.person.call(contract.getCase, { params: { organisationId: estate.organisationId, caseId: id } })).steps).toEqual([])
   await community.take(id, 'rate', { solved: 'YES', remark: '来得快' })
+  const released = await estate.person.call(contract.getCase, { params: { organisationId: estate.organisationId, caseId: id } })
+  expect(released.entries.at(-1)?.step, 'a released unit sees no later entry').toBe('release')
 })
 
 test('the caller tracks the whistle on 今天, and sees the overdue unit there, in notifications and in the case', async () => {

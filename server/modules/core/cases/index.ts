@@ -84,6 +84,7 @@ export {
   resolveOffices,
   type CaseDetail,
 } from './caseDetail.ts'
+export { handOverCase } from './workflow/mergers.ts'
 export { listRemainingSteps } from './workflow/remainingSteps.ts'
 
 export const cases: Module = {

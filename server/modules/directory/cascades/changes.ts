@@ -14,7 +14,9 @@ import {
   sql,
   type TableRow,
   lockProjection,
+  type Node,
 } from '#platform'
+import { dayOf } from '#rules'
 
 /** Longer than a request can use a cached node. */
 const repeatAfterMilliseconds = 60_000
@@ -32,6 +34,11 @@ async function findEnding(ctx: Context, id: string): Promise<Omit<NodeChange, 'd
   return from && into && { kind: ending.kind, on: ending.on, from, into }
 }
 
+async function applyMoveRules(ctx: Context, from: Node): Promise<void> {
+  const [into] = await findPlaces(ctx, from.parentId === null ? [] : [from.parentId])
+  if (into !== undefined) await applyChange(ctx, { kind: 'moved', from, into, on: dayOf(ctx.now), details: {} })
+}
+
 async function applyEvent(ctx: Context, { type, nodeId, data }: Event): Promise<void> {
   if (type.endsWith('.split')) {
     const [[from], [into]] = [await findPlaces(ctx, [nodeId]), await findPlaces(ctx, [String(data['newId'])])]
@@ -39,8 +46,10 @@ async function applyEvent(ctx: Context, { type, nodeId, data }: Event): Promise<
     return
   }
   const oldPath = type.endsWith('.moved') ? String(data['oldPath']) : null
-  if (oldPath !== null) await applyMove(ctx, oldPath, String(data['newPath']))
-  else {
+  if (oldPath !== null) {
+    await applyMove(ctx, oldPath, String(data['newPath']))
+    for (const node of await findPlaces(ctx, [nodeId])) await applyMoveRules(ctx, node)
+  } else {
     const ending = await findEnding(ctx, nodeId)
     if (ending !== undefined) await applyChange(ctx, { ...ending, details: data })
   }
@@ -77,8 +86,11 @@ async function applyAgain(ctx: Context, { id, nodeId, oldPath }: TableRow<'casca
   await lockProjection(ctx, changesProjection.name)
   await ctx.query(sql`delete from cascades.pending where id = ${id}`)
   if (oldPath !== null) {
-    const [node] = await findPlaces(ctx, [nodeId])
-    return node && applyMove(ctx, oldPath, node.path)
+    for (const node of await findPlaces(ctx, [nodeId])) {
+      await applyMove(ctx, oldPath, node.path)
+      await applyMoveRules(ctx, node)
+    }
+    return
   }
   // The successor may have ended too.
   for (let ending = await findEnding(ctx, nodeId); ending !== undefined; ending = await findEnding(ctx, ending.into.id))

@@ -1,4 +1,4 @@
-import { type TableDefinition, nodeDerived, nodeHistory } from '#platform'
+import { type TableDefinition, nodeDerived, nodeHistory, pastPath } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -8,7 +8,7 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'organisations, and the officer who locked their year',
-    references: { organisation_id: nodeHistory },
+    references: { stood: pastPath('where the organisation was at the end of that year'), organisation_id: nodeHistory },
   },
   { table: 'statistics.person', placement: 'distributed', by: 'county', references: { organisation_id: nodeHistory } },
   { table: 'statistics.count', placement: 'distributed', by: 'county', open: 'no persons', references: { organisation_id: nodeDerived } },

@@ -1,5 +1,5 @@
 /** Hands the cases of an ended organisation or agency to its successor, or else to its superior. */
-import { type Context, type NodeChange, nodeReference, type RawBuilder, type Reference, sql } from '#platform'
+import { type Context, type NodeChange, nodeReference, type RawBuilder, type Reference, sql, type Node } from '#platform'
 import { procedures } from '#procedures/definitions'
 import { reassignToSuccessor } from './reassign.ts'
 import { recheckCasesAt, recheckCasesBelow } from './recheck.ts'
@@ -19,32 +19,35 @@ const isOpenExcept = (codes: readonly string[]): RawBuilder<boolean> => sql`exis
 const awaitsOnlyOwnOffice = sql<boolean>`t.done_on is null and not exists (
   select from cases.turn above where (above.county, above.case_id, above.side) = (t.county, t.case_id, t.side) and above.done_on is null and above.node_id <> t.node_id)`
 
-/** Moves the open cases that the branch owns or takes part in. Deadlines stay as they are. */
+/** Gives one office's turns in a case to another, and the case itself if that office owns it. Deadlines stay as they are. Idempotent. */
+export async function handOverCase(ctx: Context, { county, id }: { county: string; id: string }, from: Node, into: Node): Promise<void> {
+  // Locks the case, as a step does.
+  const { openedOn, isOwn } = await ctx.get(sql<{ openedOn: string; isOwn: boolean | null }>`
+      select opened_on, organisation_id = ${from.id} as is_own from cases.case where county = ${county} and id = ${id} for update`)
+  const isOfCase = sql`county = ${county} and case_id = ${id}`
+  const turns = await ctx.query(sql<{ doneOn: string | null }>`
+      update cases.turn set node_id = ${into.id}, path = ${into.path},
+        first = first and not exists (select from cases.turn where ${isOfCase} and node_id = ${into.id} and first)
+      where ${isOfCase} and node_id = ${from.id} returning done_on`)
+  const event = { county, nodeId: into.id, path: into.path, subjectId: id }
+  if (turns.some(({ doneOn }) => doneOn === null)) ctx.emit({ ...event, type: 'cases.case.raised' })
+  if (isOwn !== true) return
+  await ctx.query(sql`
+      update cases.case set organisation_id = ${into.id},
+        received_by = case when received_by = ${from.id} then ${into.id} else received_by end,
+        shown_below = case when shown_below = ${from.path} then ${into.path} else shown_below end
+      where county = ${county} and id = ${id}`)
+  const countedAt = { county: from.county, organisationId: from.id, since: openedOn }
+  ctx.emit({ ...event, type: 'cases.owner.changed', data: { countedAt } })
+}
+
+/** Moves the open cases that the branch owns or takes part in. */
 async function handOverOpenCases(ctx: Context, { from, into }: NodeChange): Promise<void> {
   const staying = [...notHandedOver]
   for (const { code } of procedures) if (await findStepHooks(ctx, code)?.staysAfterMerger?.(ctx, from, into)) staying.push(code)
   const cases = await ctx.query(sql<{ county: string; id: string }>`
     select distinct county, case_id as id from cases.turn t where node_id = ${from.id} and ${isOpenExcept(staying)} order by 1, 2`)
-  for (const { county, id } of cases) {
-    // Locks the case, as a step does.
-    const { openedOn, isOwn } = await ctx.get(sql<{ openedOn: string; isOwn: boolean | null }>`
-      select opened_on, organisation_id = ${from.id} as is_own from cases.case where county = ${county} and id = ${id} for update`)
-    const isOfCase = sql`county = ${county} and case_id = ${id}`
-    const turns = await ctx.query(sql<{ doneOn: string | null }>`
-      update cases.turn set node_id = ${into.id}, path = ${into.path},
-        first = first and not exists (select from cases.turn where ${isOfCase} and node_id = ${into.id} and first)
-      where ${isOfCase} and node_id = ${from.id} returning done_on`)
-    const event = { county, nodeId: into.id, path: into.path, subjectId: id }
-    if (turns.some(({ doneOn }) => doneOn === null)) ctx.emit({ ...event, type: 'cases.case.raised' })
-    if (isOwn !== true) continue
-    await ctx.query(sql`
-      update cases.case set organisation_id = ${into.id},
-        received_by = case when received_by = ${from.id} then ${into.id} else received_by end,
-        shown_below = case when shown_below = ${from.path} then ${into.path} else shown_below end
-      where county = ${county} and id = ${id}`)
-    const countedAt = { county: from.county, organisationId: from.id, since: openedOn }
-    ctx.emit({ ...event, type: 'cases.owner.changed', data: { countedAt } })
-  }
+  for (const key of cases) await handOverCase(ctx, key, from, into)
   // Under another parent, the pending approvals move too.
   if (cases.length > 0 && from.parentId !== into.parentId) await recheckCasesBelow(ctx, into.path)
 }

@@ -3,7 +3,16 @@ import { agenciesAbove, agencyId, findPlaces, type Office } from '#modules/direc
 import { holds, isAgency } from '#contract/roles'
 import { listAlternateApprovers } from '#modules/directory/organisations'
 import type { Caller, Context, Node } from '#platform'
-import { type Answers, type CompiledCondition, isMember, isOffice, type Member, permissionOf, type Procedure } from '#procedures'
+import {
+  type Answers,
+  type CompiledCondition,
+  isMember,
+  isOffice,
+  type Member,
+  permissionOf,
+  type Procedure,
+  isSideActive,
+} from '#procedures'
 import { findStepHooks } from './stepHooks.ts'
 import type { CaseDetail } from '../caseDetail.ts'
 
@@ -70,7 +79,8 @@ export function officeReader(
   const may = (permission: Parameters<typeof holds>[1]) => holds(post.role, permission, post.node.id === node.id)
   const sides = sidesWhere(detail, (name) => {
     const side = defined.sides[name]
-    if (isOffice(side)) return (offices.get(name)?.id === node.id || escalatedSides.includes(name)) && may(permissionOf(side))
+    const isSelected = offices.get(name)?.id === node.id && isSideActive(defined, name, detail.life)
+    if (isOffice(side)) return (isSelected || escalatedSides.includes(name)) && may(permissionOf(side))
     // The counter that took the case keeps acting for the applicant. A branch acts for members without a phone.
     if (side === 'applicant') return counters.includes(rows[0]?.nodeId ?? '')
     return side !== 'machine' && organisationId === node.id && may('take:case')

@@ -14,7 +14,7 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
       left(c.short_name, 1) || '党复〔' || to_char(t.start_on, 'YYYY') || '〕' || row_number() over (partition by c.id, extract(year from t.start_on) order by t.start_on) || '号',
       t.start_on, t.start_on, '同意换届选举结果', 'TERM',
       jsonb_build_object('kind', 'TERM', 'term', jsonb_build_object('seq', t.seq, 'startOn', t.start_on, 'nominalEndOn', t.nominal_end_on, 'extendedTo', null, 'seats', t.seats)),
-      '', c.id, c.short_name || '管理员', t.start_on + time '15:00'
+      '', md5(c.id::text)::uuid, c.short_name || '管理员', t.start_on + time '15:00'
     from organisations.term t join organisations.organisation o on o.id = t.organisation_id
     join organisations.organisation p on p.id = o.parent_id
     join organisations.organisation c on c.id = case when p.kind = 'GENERAL_BRANCH' then p.parent_id else p.id end

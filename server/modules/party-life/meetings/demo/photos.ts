@@ -3,6 +3,7 @@
  * server does not decode SVG.
  */
 import { createReadStream } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { demoId } from '#modules/directory/organisations'
 import { type Context, type Services, sql } from '#platform'
 
@@ -25,11 +26,18 @@ async function storePicture(ctx: Context, { files }: Services, name: string): Pr
   return id
 }
 
+/** A photo that the demo's secretary uploaded and did not use. */
+async function storeUnusedUpload(ctx: Context, { files }: Services): Promise<void> {
+  const photo = await files.prepare(await readFile(new URL('photos/village.webp', import.meta.url)))
+  await files.put(ctx, demoId('file', 'unused'), '主题党日合影（重拍）.webp', photo, demoId('account', '19900000001'))
+}
+
 /**
  * Leads with each picture once per branch, and adds the meeting room.
  * Skips records with audit rows, because a new attachment would mark them as altered.
  */
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
+  await storeUnusedUpload(ctx, services)
   const roomId = await storePicture(ctx, services, 'meeting')
   for (const [name, pattern] of Object.entries(titlePatterns)) {
     const fileIds = name === 'meeting' ? [roomId] : [await storePicture(ctx, services, name), roomId]

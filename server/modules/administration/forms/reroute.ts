@@ -1,0 +1,51 @@
+/** Gives an open approval to the offices that would get it today, after its sender has moved or merged. */
+import { randomUUID } from 'node:crypto'
+import { applyAutomaticStep, handOverCase, readCaseDetail } from '#modules/core/cases'
+import { findPlaces } from '#modules/directory/agencies'
+import { findMergerSuccessor } from '#modules/directory/organisations'
+import { addJob, type Context, type Job, nodeReference, type Reference, type Services, sql, Scope } from '#platform'
+import { resolveApprovers, toRoute } from './approvals.ts'
+import { loadForm, selectReplies } from './storage.ts'
+import { getReleasedVersion } from './validateReply.ts'
+
+const isOpen = sql<boolean>`t.state in ('PENDING', 'RETURNED')`
+
+/** A former approver loses access. If a later level changes, the approval starts again; a returned one does so when it is resubmitted. */
+export const rerouteApproval = (outer: Context, services: Services, id: string): Promise<void> =>
+  outer.as({ ...outer.caller, record: id }, async (ctx) => {
+    const read = () => readCaseDetail(ctx, services, sql`k.id = ${id}`, true)
+    const { formId, version, senderNodeId } = await ctx.get(selectReplies(sql`r.id = ${id}`))
+    const form = await loadForm(ctx, sql`f.id = ${formId}`)
+    const [{ design }, [owner]] = [getReleasedVersion(form, version), await findPlaces(ctx, [form.nodeId])]
+    if (design.approvals.length === 0 || owner === undefined || senderNodeId === null) return
+    const detail = await read()
+    const approvers = await resolveApprovers(ctx, design, owner, (await findMergerSuccessor(ctx, senderNodeId))?.id ?? senderNodeId)
+    const [first = owner, ...later] = approvers
+    const [formerFirstId, ...formerLaterIds] = [...detail.offices.values()].map((office) => office.id)
+    const removedIds = formerLaterIds.filter((each) => !approvers.some((approver) => approver.id === each))
+    for (const former of await findPlaces(ctx, [formerFirstId ?? first.id, ...removedIds]))
+      if (former.id !== first.id) await handOverCase(ctx, detail, former, first)
+    if (later.map((office) => office.id).join() !== formerLaterIds.join())
+      await applyAutomaticStep(ctx, services, await read(), 'reroute', randomUUID(), toRoute(approvers))
+  })
+
+/** The case is encrypted, so a job does the work. */
+export const senderNodeReference: Reference = nodeReference({
+  on: ['moved', 'merged'],
+  policy: 'follow',
+  isLive: () => isOpen,
+  async run(ctx, { from }) {
+    const open = await ctx.query(sql<{ id: string }>`
+      select id from forms.reply t where ${isOpen}
+        and sender_node_id in (select id from organisations.organisation where ${new Scope(from.path).covers(sql`path`)})`)
+    for (const { id } of open) await addJob(ctx, 'forms.rerouteApproval', { id })
+  },
+})
+
+export const rerouteApprovalJob = (services: Services): Job => ({
+  name: 'forms.rerouteApproval',
+  async work(ctx, { id }) {
+    const reply = await ctx.find(sql`select from forms.reply t where id = ${id} and ${isOpen}`)
+    if (reply !== undefined) await rerouteApproval(ctx, services, String(id))
+  },
+})
