@@ -112,7 +112,7 @@ export type { TaskSource as TasksOf } from './operations/tasks.ts'
 /** @deprecated Use `uuidFromHash`. */
 export { uuidFromHash as idOf } from './runtime/hash.ts'
 /** @deprecated Use `listPostHolders`. */
-export { listPostHolders as holdersOf } from './auth/identity.ts'
+export { listPostHolders as holdersOf } from './auth/posts.ts'
 /** @deprecated Use `findAccountsBySubject`. */
 export { findAccountsBySubject as accountsOf } from './auth/identity.ts'
 /** @deprecated Use `formatNameList`. */
@@ -128,7 +128,7 @@ export { isOutsideQuietHours as mayDisturb } from './notifications/notify.ts'
 /** @deprecated Use `sendUrgently`. */
 export { sendUrgently as sendAtOnce } from './notifications/notify.ts'
 /** @deprecated Use `listPostSubjects`. */
-export { listPostSubjects as subjectsAt } from './auth/identity.ts'
+export { listPostSubjects as subjectsAt } from './auth/posts.ts'
 /** @deprecated Use `parseJoseHeader`. */
 export { parseJoseHeader as findHeader } from './operations/body.ts'
 /** @deprecated Use `findNotifiableSubjects`. */

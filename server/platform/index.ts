@@ -78,17 +78,8 @@ export { hashOf, uuidFromHash } from './runtime/hash.ts'
 export { type App, type AppOptions, type GatewayParts, migrationFolders, createApp } from './app.ts'
 export { handleAuditedRead, consumeDailyQuota } from './operations/readQuota.ts'
 export { sessionCookie } from './http/requestIdentity.ts'
-export {
-  findAccountsBySubject,
-  endPosts,
-  endPostsAt,
-  listPostHolders,
-  createSessionToken,
-  movePosts,
-  movePostsAt,
-  sessionDays,
-  listPostSubjects,
-} from './auth/identity.ts'
+export { findAccountsBySubject, createSessionToken, sessionDays } from './auth/identity.ts'
+export { endPosts, endPostsAt, listPostHolders, movePosts, movePostsAt, listPostSubjects } from './auth/posts.ts'
 export * from './auth/staff/index.ts'
 export { KnownDevice, knownDeviceCookie } from './auth/knownDevices.ts'
 export { noSmsLimits, type SmsGateway, type SmsLimits, type SmsMessage } from './notifications/sms.ts'

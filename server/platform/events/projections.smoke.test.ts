@@ -18,7 +18,7 @@ import {
 } from '#platform'
 import { createLogger } from '../runtime/log.ts'
 import { Metrics } from '../load/metrics.ts'
-import { runProjections } from './projections.ts'
+import { runProjections } from './projectionRunner.ts'
 
 let database: TestDatabase
 let pool: Pool

@@ -54,13 +54,13 @@ export { getProcedureGuide as guide } from './guide.ts'
 /** @deprecated Use `createFollowUpCase`. */
 export { createFollowUpCase as openFrom } from './open.ts'
 /** @deprecated Use `listIdentitySuffixes`. */
-export { listIdentitySuffixes as endsInCases } from './list.ts'
+export { listIdentitySuffixes as endsInCases } from './personCases.ts'
 /** @deprecated Use `loadListedAnswers`. */
 export { loadListedAnswers as listedIn } from './list.ts'
 /** @deprecated Use `listOwnOpenCaseIds`. */
-export { listOwnOpenCaseIds as openCasesOf } from './list.ts'
+export { listOwnOpenCaseIds as openCasesOf } from './personCases.ts'
 /** @deprecated Use `listMemberCaseAnswers`. */
-export { listMemberCaseAnswers as saidOfMembers } from './list.ts'
+export { listMemberCaseAnswers as saidOfMembers } from './personCases.ts'
 /** @deprecated Use `compareWithImported`. */
 export { compareWithImported as alreadyIn } from './storage/bulkImport.ts'
 /** @deprecated Use `importClosedCases`. */

@@ -1,4 +1,4 @@
-/** Lists the cases of an office or a person. Each list scans one index and returns no total count. */
+/** Lists the cases of an office. Each list scans one index and returns no total count. */
 import { buildAreaFilter } from '#modules/directory/areas'
 import type { listCases, listMyCases } from '#contract/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
@@ -21,9 +21,9 @@ import { isExcludedFromCase, mayReadProcedure, findMemberOnSide } from './workfl
 import { getProcedureDefinition, latestAnswers, readCaseUnrestricted } from './caseDetail.ts'
 import { isBarredSql } from './workflow/barred.ts'
 
-type Keys = Pick<Services, 'secrets'>
+export type Keys = Pick<Services, 'secrets'>
 type CaseListItem = ReturnsOf<typeof listMyCases>['items'][number]
-interface CaseListRow {
+export interface CaseListRow {
   id: string
   receivedBy: string
   county: string
@@ -42,14 +42,14 @@ interface CaseListRow {
   key: string
 }
 
-const columns = sql`k.id, k.received_by, k.county, k.number, k.procedure, k.version, k.state, k.entries, k.opened_on,
+export const columns = sql`k.id, k.received_by, k.county, k.number, k.procedure, k.version, k.state, k.entries, k.opened_on,
   coalesce((select c.name from cases.concerned c where c.county = k.county and c.case_id = k.id order by c.field limit 1),
     (select e.by_name from cases.entry e where e.county = k.county and e.case_id = k.id and e.place = 1 and k.applicant_id is not null), '') as name`
 
 /** Checks whether the reader acts for a side, either personally or on behalf of a member of their branch. */
-type ActsForSide = (side: Side | undefined, member: string | undefined, receivedBy: string) => boolean
+export type ActsForSide = (side: Side | undefined, member: string | undefined, receivedBy: string) => boolean
 
-async function serializeCaseRows(
+export async function serializeCaseRows(
   ctx: Context,
   services: Keys,
   rows: readonly CaseListRow[],
@@ -382,56 +382,3 @@ const listNewestCases = (
     select ${columns}, k.due_on as due, k.late, k.opened_on::text as key from cases.case k
     where ${condition} and ${filters} and ${day === undefined ? sql`true` : sql`(${openedOn}, k.id) < (${day}::date, ${id}::uuid)`}
     order by ${openedOn} desc, k.id desc limit ${limit + 1}`)
-
-/** Returns the ids by which cases refer to the caller: the person id and the member id. */
-const callerIds = ({ account: { personId, subjectId } }: Context): string[] => [personId, subjectId].filter((id) => id !== null)
-
-/** SQL: true if the caller is the applicant of case `k` or is named in it. */
-export const isOwnCase = (ctx: Context): RawBuilder<boolean> =>
-  sql<boolean>`exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.person_id = any(${callerIds(ctx)}::uuid[]))`
-
-/** Lists the cases in which the caller is the applicant or is named, newest first. */
-export async function listOwnCases(ctx: Context, services: Keys): Promise<ReturnsOf<typeof listMyCases>> {
-  const rows = await ctx.query(sql<CaseListRow>`
-    select ${columns}, k.due_on as due, '' as key from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-    where t.person_id = any(${callerIds(ctx)}::uuid[]) and t.first order by k.opened_on desc, k.id desc limit 200`)
-  const { subjectId } = ctx.account
-  const actsFor: ActsForSide = (side, member) => side === 'applicant' || (member !== undefined && member === subjectId)
-  return { items: await serializeCaseRows(ctx, services, rows, actsFor) }
-}
-
-/**
- * Loads the listed answers of the cases that have this procedure, are in one of these states and name these members. Omits cases that the
- * caller may not read.
- */
-export async function listMemberCaseAnswers(
-  ctx: Context,
-  services: Keys,
-  { procedure, states, extraFields }: { procedure: string; states: readonly string[]; extraFields?: readonly string[] },
-  memberIds: readonly string[],
-): Promise<{ id: string; memberId: string; said: Answers }[]> {
-  const rows = await ctx.query(sql<{ id: string; memberId: string; county: string; procedure: string; version: number }>`
-    select k.id, t.person_id as "memberId", k.county, k.procedure, k.version from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-    where t.person_id = any(${memberIds}::uuid[]) and t.first and k.procedure = ${procedure} and k.state = any(${states}::text[])`)
-  const answers = await loadListedAnswers(ctx, services, rows, extraFields)
-  return rows.flatMap(({ id, memberId }) => (answers.has(id) ? [{ id, memberId, said: answers.get(id) ?? {} }] : []))
-}
-
-/** Returns the ids of the caller's 20 newest open cases. */
-export async function listOwnOpenCaseIds(ctx: Context): Promise<string[]> {
-  const rows = await ctx.query(sql<{ id: string }>`
-    select k.id from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-    where t.person_id = any(${callerIds(ctx)}::uuid[]) and t.first and k.closed_on is null order by k.opened_on desc, k.id desc limit 20`)
-  return rows.map(({ id }) => id)
-}
-
-/**
- * Returns the last four characters of the identity numbers in a person's applications. An attacker who has only the person's phone does not
- * know them.
- */
-export async function listIdentitySuffixes(ctx: Context, { secrets }: Pick<Services, 'secrets'>, personId: string): Promise<string[]> {
-  const rows = await ctx.query(sql<{ sealed: Buffer }>`
-    select c.identity_sealed as sealed from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id and c.identity_sealed is not null
-    where k.applicant_id = ${personId} order by k.opened_on desc limit 50`)
-  return rows.map(({ sealed }) => secrets.open(sealed).slice(-4))
-}

@@ -17,22 +17,16 @@ import {
   addFileHolds,
 } from '#platform'
 import { assertServed, findPlaces, findServedArea } from '#modules/directory/agencies'
-import { findMemberInCounty, rosterOf } from '#modules/directory/members'
 import { addPersonCounty } from '#modules/directory/persons'
 import {
   after,
-  type Answers,
   belongsTo,
-  type CompiledCondition,
   getChosenRecords,
-  type Form,
   withDerivedAnswers,
   pickVisibleAnswers,
   isOffice,
   isOfOrganisation,
   type CaseHistory,
-  getMemberAnswers,
-  getPersonAnswers,
   getCaseState,
 } from '#procedures'
 import { dayOf } from '#rules'
@@ -45,7 +39,6 @@ import { findStepHooks } from './workflow/stepHooks.ts'
 import { applyStep } from './workflow/applyStep.ts'
 import { assertValidAnswers, assertNoCounterOnlyFields } from './workflow/validateStep.ts'
 import { generateCaseNumber, hashCaseSecret } from './numbers.ts'
-import { findCasesOfPerson } from './otherCases.ts'
 import { assertValidChoicesAndFiles } from './publicCases.ts'
 import { findMemberOnSide } from './workflow/parties.ts'
 import {
@@ -59,6 +52,7 @@ import {
 } from './caseDetail.ts'
 import { findProcedure } from '#procedures/definitions'
 import { toCaseFiles } from './storage/fileHolds.ts'
+import { assertOncePerYear, assertOneOpenAtATime, assertMembersOnRoster } from './openingChecks.ts'
 
 type Opening = BodyOf<typeof openMyCase>
 
@@ -151,66 +145,6 @@ export async function createCase(
   await assertBookable(ctx, detail, 'open', answers)
   ctx.audit({ operation: at === null ? 'cases.openMyCase' : 'cases.openCase', county: detail.county, subjectId: detail.id, rows: 1 })
   return detail
-}
-
-/**
- * Enforces `once: 'year'`, per identity number in the form or, if there is none, per applicant. A lock serialises concurrent requests.
- * @throws DomainError INVALID
- */
-export async function assertOncePerYear(
-  ctx: Context,
-  { secrets }: Pick<Services, 'secrets'>,
-  { id, defined, applicantId, openedOn }: Pick<CaseDetail, 'id' | 'defined' | 'applicantId' | 'openedOn'>,
-  answers: Answers,
-): Promise<void> {
-  const { code, once, states } = defined
-  const [named] = getPersonAnswers(answers)
-  if (once !== 'year' || (named === undefined && applicantId === null)) return
-  const withdrawn = Object.keys(states).filter((state) => states[state]?.end === 'withdrawn')
-  const year = openedOn.slice(0, 4)
-  if (named !== undefined) {
-    const [field, { identityNumber }] = named
-    await advisoryLock(ctx, `once ${code} ${secrets.lookup('identity', identityNumber).toString('hex')}`)
-    const thisYear = sql`k.procedure = ${code} and k.id <> ${id} and extract(year from k.opened_on) = ${year}::int and k.state <> all(${withdrawn}::text[])`
-    if ((await findCasesOfPerson(ctx, sql`${secrets.lookups('identity', identityNumber)}::bytea[]`, thisYear)).length === 0) return
-    const zh = '每年限申请一次，该身份证号本年度已申请。'
-    throw validationError('INVALID', `body.answers.${field}`, zh, 'Once a year, and this year somebody with this number has applied.')
-  }
-  await advisoryLock(ctx, `once ${code} ${applicantId}`)
-  const existing = await ctx.find(sql<{ number: string }>`
-    select number from cases.case where applicant_id = ${applicantId} and procedure = ${code} and opened_on >= ${`${year}-01-01`} and state <> all(${withdrawn}::text[])`)
-  if (existing === undefined) return
-  const end = existing.number.slice(-4)
-  throw validationError(
-    'INVALID',
-    'body.procedure',
-    `每年限申请一次，本年度已申请（尾号${end}）。`,
-    `Limited to once a year. You have already applied (…${end}).`,
-  )
-}
-
-/** @throws DomainError INVALID if this organisation, or the named member, already has such an open case about the same selected item */
-async function assertOneOpenAtATime(
-  ctx: Context,
-  { code, words, states }: CaseDetail['defined'],
-  organisation: Node | null,
-  answers: Answers,
-) {
-  const [[field, about] = []] = getChosenRecords(answers)
-  const ownerId = organisation?.id ?? getMemberAnswers(answers)[0]?.[1].memberId
-  if (about === undefined || ownerId === undefined) return
-  await advisoryLock(ctx, `once ${code} ${ownerId}`)
-  const other = await ctx.find(sql<{ number: string; state: string }>`
-    select number, state from cases.case k where about_id = ${about.entryId} and procedure = ${code} and closed_on is null
-      and (organisation_id = ${ownerId} or exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.person_id = ${ownerId})) limit 1`)
-  if (other === undefined) return
-  const [end, stateLabel = words] = [other.number.slice(-4), states[other.state]?.words]
-  throw validationError(
-    'INVALID',
-    `body.answers.${field}`,
-    `${about.name}已有一件“${words.zh}”（尾号${end}，${stateLabel.zh}），请在其结束后再提交。`,
-    `A case with ${about.name} is already open (…${end}: ${stateLabel.en}). Submit again after it closes.`,
-  )
 }
 
 /** A step that was taken before the case was created here. */
@@ -372,27 +306,6 @@ function replaySteps(defined: CaseDetail['defined'], past: readonly PastStep[], 
         : after(defined, life, act, row.answers)
     return { ...row, state: getCaseState(life) }
   })
-}
-
-/**
- * Checks that every member named in the answers belongs to the organisation.
- * @throws DomainError NOT_ON_ROSTER
- */
-export async function assertMembersOnRoster(
-  ctx: Context,
-  organisation: Pick<Node, 'county' | 'id' | 'path'>,
-  form: Form<CompiledCondition>,
-  answers: Answers,
-): Promise<void> {
-  const named = getMemberAnswers(answers)
-  const roster = named.length === 0 ? [] : await rosterOf(ctx, organisation)
-  for (const [field, { memberId, name }] of named) {
-    if (roster.some((member) => member.memberId === memberId && member.name === name)) continue
-    const filed = form[field]?.onFile === true ? await findMemberInCounty(ctx, organisation.county, memberId) : undefined
-    if (filed?.organisationId === organisation.id && filed.name === name) continue
-    const zh = '该人员不是本支部党员，请从名单中选择。'
-    throw validationError('NOT_ON_ROSTER', `body.answers.${field}`, zh, 'This is not a member of the branch; choose one from the list.')
-  }
 }
 
 /**

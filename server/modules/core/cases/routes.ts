@@ -42,7 +42,7 @@ import {
 import { eraseCase } from './storage/erase.ts'
 import { assertRetentionOver } from './storage/retention.ts'
 import { getProcedureGuide, summarizeProcedure } from './guide.ts'
-import { isOwnCase, listOwnCases } from './list.ts'
+import { isOwnCase, listOwnCases } from './personCases.ts'
 import { getListLayout } from './lists/layout.ts'
 import { listFilteredCases } from './lists/table.ts'
 import { assertNotOwnCase } from './workflow/validateStep.ts'

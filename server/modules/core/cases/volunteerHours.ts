@@ -1,7 +1,7 @@
 /** Volunteer hours (志愿服务记录): a member's records of one day must fit into that day, whichever communities confirm them. */
 import { advisoryLock, validationError } from '#platform'
 import { getMemberAnswers } from '#procedures'
-import { listMemberCaseAnswers } from './list.ts'
+import { listMemberCaseAnswers } from './personCases.ts'
 import type { StepHooks } from './workflow/stepHooks.ts'
 
 const hoursPerDay = 24

@@ -19,7 +19,7 @@ import {
 import { addMonths, ruleInteger, formatFenAsYuan, formatMonthRange, calculatePaymentDue, type RuleContext } from '#rules'
 import { type Account, listBranchAccounts, assertNotTooFarAhead, lockAndLoadAccounts, ruleContextAt } from './accounts.ts'
 import { listEntries, type NewEntry, recordEntries } from './entries.ts'
-import { lockActiveLedger } from './projections.ts'
+import { lockActiveLedger } from './ledgerGuards.ts'
 
 type CollectionInput = BodyOf<typeof putCollection>
 

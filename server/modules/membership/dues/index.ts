@@ -2,7 +2,7 @@
 import { caseStepsHook } from '#modules/core/cases'
 import { openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
-import { getDissolutionBlockers } from './projections.ts'
+import { getDissolutionBlockers } from './ledgerGuards.ts'
 import { reliefHooks } from './relief.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
@@ -15,7 +15,7 @@ export { collectsDues, committeesAbove, hasLedger, requireClerk } from './clerks
 export { collectDues } from './collect.ts'
 export { importOpenings, type OpeningKey, type OpeningValues, undoOpenings } from './opening.ts'
 export { bookOrder } from './orders.ts'
-export { lockLedgerOwner } from './projections.ts'
+export { lockLedgerOwner } from './ledgerGuards.ts'
 export { findOrderPayer, reverseOrder } from './refunds.ts'
 export { paymentProviderHook } from './providers.ts'
 

@@ -20,7 +20,7 @@ import { dayOf, formatFenAsYuan, type MonthPart, calculatePaymentDue } from '#ru
 import { findAccount, lockAccounts, assertNotTooFarAhead, ruleContextAt } from './accounts.ts'
 import { collectsDues, committeesAbove, noLedgerError } from './clerks.ts'
 import { type NewEntry, recordEntries } from './entries.ts'
-import { lockLedgerOwner } from './projections.ts'
+import { lockLedgerOwner } from './ledgerGuards.ts'
 import { listBranchProviders, listProviders, type PaymentConfirmation, type SignedCallback, signForTest } from './providers.ts'
 
 /**

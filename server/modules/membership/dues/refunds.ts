@@ -15,7 +15,7 @@ import { formatFenAsYuan, formatMonthRange } from '#rules'
 import { lockAccounts } from './accounts.ts'
 import { getEntry, type NewEntry, recordEntries } from './entries.ts'
 import { directTransferId, systemAccountId } from './orders.ts'
-import { lockLedgerOwner } from './projections.ts'
+import { lockLedgerOwner } from './ledgerGuards.ts'
 
 /** Reverses an entry in the ledger that holds it, also a dissolved one. Idempotent. @returns the entry's member, if it was reversed now */
 async function reverseEntry(ctx: Context, entryId: string, byName: string, note: string): Promise<string | undefined> {

@@ -23,7 +23,7 @@ import { lockAccounts, lockAndLoadAccounts, ruleContextAt } from './accounts.ts'
 import { listLedgersBelow, getOutsideSuperiorName, collectsDues, findSuperior, getLedgerSettings } from './clerks.ts'
 import { notifyPayers } from './collect.ts'
 import { type Entry, calculateTotals, getEntry, listRemittances, getBalances, type NewEntry, recordEntries } from './entries.ts'
-import { lockLedgerOwner, lockActiveLedger } from './projections.ts'
+import { lockLedgerOwner, lockActiveLedger } from './ledgerGuards.ts'
 
 type EntryInput = BodyOf<typeof putEntry>
 type InputOfKind<Kind> = Extract<EntryInput, { kind: Kind }>

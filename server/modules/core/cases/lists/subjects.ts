@@ -5,7 +5,8 @@
 import { type Context, type LocalizedText, type Services, sql, type TableRow } from '#platform'
 import type { Answers, CompiledCondition, Procedure } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
-import { isOwnCase, loadListedAnswers } from '../list.ts'
+import { loadListedAnswers } from '../list.ts'
+import { isOwnCase } from '../personCases.ts'
 import { mayReadProcedure } from '../workflow/parties.ts'
 import { answerText } from './table.ts'
 
