@@ -1,4 +1,5 @@
 /** Metadata of tables: placement, row-level security, value lists, encrypted columns, files and references. */
+import type { RecordFiles } from '../files/holds.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import type { Context } from './context.ts'
 import type { RawBuilder } from './database.ts'
@@ -39,7 +40,7 @@ export interface FileColumns {
   /** The column with the id of the record that holds them. Default: `id`. */
   record?: string
   /** Replaces `held` for ids that only the module can decrypt. @param condition SQL condition on the table */
-  read?: (ctx: Context, keys: { secrets: Secrets }, condition: RawBuilder<unknown>) => Promise<{ recordId: string; fileIds: string[] }[]>
+  read?: (ctx: Context, keys: { secrets: Secrets }, condition: RawBuilder<unknown>) => Promise<RecordFiles[]>
   /** Columns that need no hold, each with the reason. */
   unheld?: Readonly<Record<string, string>>
 }

@@ -46,10 +46,12 @@ export const selectUnitOfficers = (condition: RawBuilder<unknown> = sql`true`): 
  */
 export async function listOwnSenders(ctx: Context): Promise<Map<string, Post | undefined>> {
   const senders = new Map<string, Post | undefined>([[ctx.account.id, undefined]])
-  for (const post of ctx.account.posts.filter(actsForOffice)) {
-    const { ids } = await ctx.get(sql<{ ids: string[] }>`select ${withPredecessors(sql`select ${post.node.id}::uuid`)}::text[] as ids`)
-    for (const id of ids) if (!senders.has(id)) senders.set(id, post)
-  }
+  const posts = ctx.account.posts.filter(actsForOffice)
+  if (posts.length === 0) return senders
+  const offices = await ctx.query(sql<{ ids: string[] }>`
+    select ${withPredecessors(sql`select own.id`)}::text[] as ids
+    from unnest(${posts.map(({ node }) => node.id)}::uuid[]) with ordinality own (id, n) order by own.n`)
+  for (const [n, { ids }] of offices.entries()) for (const id of ids) if (!senders.has(id)) senders.set(id, posts[n])
   return senders
 }
 

@@ -14,8 +14,8 @@ export const hasAnswererSql = (
   askerId: RawBuilder<unknown>,
   condition: RawBuilder<boolean> = sql`true`,
 ): RawBuilder<boolean> => sql`
-  exists (select from platform.post p join platform.account holder on holder.id = p.account_id
-    where p.node_id = ${officeId} and p.role = any(${answeringRoles}::text[]) and ${isUsablePostSql} and holder.id <> ${askerId} and ${condition}
+  exists (select from platform.post p
+    where p.node_id = ${officeId} and p.role = any(${answeringRoles}::text[]) and ${isUsablePostSql} and p.account_id <> ${askerId} and ${condition}
       and not exists (select from organisations.organisation o where o.id = p.node_id and o.dissolved_on is not null))`
 
 const listIds = async (ctx: Context, query: RawBuilder<{ id: string }>): Promise<string[]> => (await ctx.query(query)).map(({ id }) => id)

@@ -10,6 +10,8 @@ import {
 import { instructionStates } from '#contract/command/instructions'
 import { type TableDefinition, nodeHandledBy, nodeHistory } from '#platform'
 
+const workingUnit = nodeHandledBy('closedUnits.ts passes open work on, and pages the units')
+
 export const tables: TableDefinition[] = [
   {
     table: 'incidents.incident',
@@ -17,9 +19,9 @@ export const tables: TableDefinition[] = [
     open: 'codes and times only; read by walls and written for partners',
     values: { source: incidentSources, category: incidentCategories, level: incidentLevels, state: incidentStates },
     references: {
-      desk_unit_id: nodeHandledBy('closedUnits.ts passes open work on, and pages the units'),
+      desk_unit_id: workingUnit,
       unit_ids: nodeHistory,
-      lead_unit_id: nodeHandledBy('closedUnits.ts passes open work on, and pages the units'),
+      lead_unit_id: workingUnit,
       phone_report_unit_id: nodeHistory,
       earlier_desks: nodeHistory,
     },
@@ -29,7 +31,7 @@ export const tables: TableDefinition[] = [
     table: 'incidents.assignment',
     placement: 'local',
     values: { state: assignmentStates, escalation: escalationSteps },
-    references: { unit_id: nodeHandledBy('closedUnits.ts passes open work on, and pages the units') },
+    references: { unit_id: workingUnit },
   },
   { table: 'incidents.entry', placement: 'local', values: { kind: timelineKinds }, files: { held: ['file_ids'], record: 'incident_id' } },
   { table: 'incidents.alert', placement: 'local', open: 'ids only', values: { level: incidentLevels } },
@@ -46,8 +48,8 @@ export const tables: TableDefinition[] = [
     placement: 'local',
     values: { target_kind: actionTargetKinds, state: instructionStates },
     references: {
-      unit_id: nodeHandledBy('closedUnits.ts passes open work on, and pages the units'),
-      sender_unit_id: nodeHandledBy('closedUnits.ts passes open work on, and pages the units'),
+      unit_id: workingUnit,
+      sender_unit_id: workingUnit,
       target_id: nodeHistory,
     },
   },

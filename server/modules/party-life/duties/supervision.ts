@@ -48,8 +48,7 @@ const recipientRoles: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'COMMIT
 const isRecipientPost = sql`p.node_id = d.organisation_id and p.role = any(${recipientRoles}::text[]) and ${isUsablePostSql}`
 
 const recipientsSql = sql`array(
-  select distinct p.account_id::text from platform.post p join platform.account a on a.id = p.account_id
-  where ${isRecipientPost})`
+  select distinct p.account_id::text from platform.post p where ${isRecipientPost})`
 
 /** Sorted by key, so that concurrent batches insert in the same order and cannot deadlock. */
 const listTargets = (ctx: Context, node: Node, keys: readonly DutyKey[], canSendSms: boolean): Promise<Target[]> =>

@@ -18,8 +18,8 @@ import {
   getAwaitedSides,
 } from '#procedures'
 import { addDays, dayOf } from '#rules'
-import { findMemberOnSide, findEligibleOffice } from './parties.ts'
-import { toContributors, recusedAccountIds, findBarredIds } from './barred.ts'
+import { findMemberOnSide } from './parties.ts'
+import { toContributors, recusedAccountIds, findBarredIds, findEligibleOffice } from './barred.ts'
 import { allInOrder, combineWrites } from '../storage/pipeline.ts'
 import { type CaseDetail, type EntryRow, listOwnerSides } from '../caseDetail.ts'
 

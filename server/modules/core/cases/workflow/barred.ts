@@ -12,7 +12,11 @@ import {
   listJointStepActors,
   type Procedure,
   waysOf,
+  isOffice,
+  permissionOf,
 } from '#procedures'
+import { agenciesAbove, findPlaces, type Office } from '#modules/directory/agencies'
+import { listAlternateApprovers } from '#modules/directory/organisations'
 import type { CaseDetail } from '../caseDetail.ts'
 import { excludedAccountIds, fileSubjectId } from './parties.ts'
 
@@ -112,4 +116,24 @@ export async function findBarredIds(ctx: Context, detail: CaseDetail, side: stri
     select distinct a.id from platform.post p join platform.account a on a.id = p.account_id
     where p.node_id = ${offices.get(side)?.id ?? null} and p.role <> 'MEMBER' and ${isSubjectSql(detail, decides)}`)
   return [...new Set([...known, ...subjects.map(({ id }) => id)])]
+}
+
+/**
+ * Finds the office to assign this side to: its own, or the nearest superior with an eligible person if all its own staff are barred.
+ * @param late true if the deadline has passed, so only superiors are considered
+ */
+export async function findEligibleOffice(
+  ctx: Context,
+  { defined, offices }: Pick<CaseDetail, 'defined' | 'offices'>,
+  name: string,
+  barredIds: readonly string[],
+  late = false,
+): Promise<Office | undefined> {
+  const side = defined.sides[name]
+  const office = offices.get(name)
+  if (office === undefined || !isOffice(side) || (barredIds.length === 0 && !late)) return office
+  const above = await agenciesAbove(ctx, office.path)
+  const [other] = await listAlternateApprovers(ctx, { ...office, above, ended: late }, permissionOf(side), toContributors(barredIds))
+  if (other === undefined) return late ? undefined : office
+  return other.organisationId === office.id ? office : (await findPlaces(ctx, [other.organisationId]))[0]
 }

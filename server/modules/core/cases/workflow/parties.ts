@@ -1,7 +1,6 @@
 /** Decides who acts for each side of a case (agencies by matter, organisations by permission, applicants and named members), and who may read it. */
-import { agenciesAbove, agencyId, findPlaces, type Office } from '#modules/directory/agencies'
+import { agencyId } from '#modules/directory/agencies'
 import { holds, isAgency } from '#contract/roles'
-import { listAlternateApprovers } from '#modules/directory/organisations'
 import type { Caller, Context, Node } from '#platform'
 import {
   type Answers,
@@ -125,26 +124,3 @@ export const fileSubjectId = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'r
 /** Checks whether the caller is excluded from the case, by its stored list or by the procedure's `isApart` hook. */
 export const isExcludedFromCase = async (ctx: Context, detail: CaseDetail): Promise<boolean> =>
   excludedAccountIds(detail).includes(ctx.account.id) || ((await findStepHooks(ctx, detail.procedure)?.isApart?.(ctx, detail)) ?? false)
-
-/**
- * Finds the office to assign this side to: its own, or the nearest superior with an eligible person if all its own staff are barred.
- * @param late true if the deadline has passed, so only superiors are considered
- */
-export async function findEligibleOffice(
-  ctx: Context,
-  { defined, offices }: Pick<CaseDetail, 'defined' | 'offices'>,
-  name: string,
-  barredIds: readonly string[],
-  late = false,
-): Promise<Office | undefined> {
-  const side = defined.sides[name]
-  const office = offices.get(name)
-  if (office === undefined || !isOffice(side) || (barredIds.length === 0 && !late)) return office
-  const above = await agenciesAbove(ctx, office.path)
-  const [other] = await listAlternateApprovers(ctx, { ...office, above, ended: late }, permissionOf(side), {
-    accounts: barredIds,
-    subjects: barredIds,
-  })
-  if (other === undefined) return late ? undefined : office
-  return other.organisationId === office.id ? office : (await findPlaces(ctx, [other.organisationId]))[0]
-}
