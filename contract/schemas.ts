@@ -39,6 +39,10 @@ export const OfficePhone = z.string().regex(/^(|[\d-]{3,20})$/, '电话号码仅
 export const text = (max: number) => z.string().max(max, lengthLimit(max))
 /** The version that the client last read, for optimistic locking. A stale one fails with STALE_VERSION. */
 export const Version = z.int().min(0)
+/** Spread this into the body of a released operation that replaces stored values. The pages' client requires it. */
+export const optionalVersion = {
+  version: Version.optional().describe('The version that was read. If the values have changed since, the call fails with STALE_VERSION.'),
+}
 
 /** Keyset paging: `cursor` is the `next` of the page before; `limit` 1–200. */
 export const PageQuery = z.strictObject({

@@ -22,6 +22,7 @@ declare module './platform/db/rows.ts' {
       purgedSignInAt: string | null
       purgedUseOn: string | null
       acceptedPasswordHashes: string[]
+      isDeceased: boolean
     }
     'platform.agreement': {
       county: string
@@ -449,6 +450,22 @@ declare module './platform/db/rows.ts' {
       workdays: unknown
       version: number
       updatedAt: string
+    }
+    'persons.death': {
+      id: string
+      identitySealed: Buffer
+      identityHash: Buffer
+      recordedOn: string
+    }
+    'persons.deceased': {
+      id: string
+      deathId: string
+    }
+    'persons.follow_up': {
+      deathId: string
+      reference: string
+      recordId: string
+      nodeId: string
     }
     'persons.person': {
       id: string

@@ -4,7 +4,7 @@ import { areaLevels } from './areas.ts'
 import { operation } from '../operation.ts'
 import { agencyKinds } from '../roles.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Done, Id, idParams, line } from '../schemas.ts'
+import { Done, Id, idParams, line, Sentence } from '../schemas.ts'
 
 /** Fields of government service. `ANY` covers matters that have no other responsible agency. Source: 国发〔2022〕5号. */
 export const matters = vocabulary({
@@ -109,6 +109,17 @@ export const closeAgency = operation({
   body: z.strictObject({ successorId: Id, source: line(120) }),
   returns: Done,
   fails: ['ASK_SUPERIOR', 'KIND_NOT_APPLICABLE', 'ENDED', 'AGREEMENT_NEEDED'],
+})
+
+/** Lists what `closeAgency` would do to the agency's open work. */
+export const previewClosing = operation({
+  id: 'agencies.previewClosing',
+  method: 'GET',
+  path: '/agencies/:agencyId/closing',
+  summary: { zh: '预览撤销办事机构的影响', en: 'Preview the effects of closing an agency' },
+  access: { may: 'change:agency', within: 'agencyId', expect: heads },
+  params: idParams('agencyId'),
+  returns: z.object({ effects: z.array(Sentence) }),
 })
 
 export const apiTag = { name: 'agencies', description: '办事机构和职责分工 / Government agencies and their responsibilities' }

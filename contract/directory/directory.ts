@@ -7,7 +7,21 @@ import { topAdministrators } from '../administration/installation.ts'
 import { operation } from '../operation.ts'
 import { agencyKinds } from '../roles.ts'
 import type { Words } from '../vocabulary.ts'
-import { AreaCode, Day, Done, Id, idParams, line, OfficePhone, page, PageQuery, Sentence, text } from '../schemas.ts'
+import {
+  AreaCode,
+  Day,
+  Done,
+  Id,
+  idParams,
+  line,
+  OfficePhone,
+  page,
+  PageQuery,
+  Sentence,
+  text,
+  optionalVersion,
+  Version,
+} from '../schemas.ts'
 
 /** Names of this feature's events and audited reads, as the audit log shows them. */
 export const auditNames: Record<string, Words> = {
@@ -33,7 +47,7 @@ export const getServedArea = operation({
   access: { public: true },
   returns: z.object({
     /** Null until the installation has been set up. */
-    area: z.object({ code: z.string(), name: z.string(), level: z.enum(areaLevels), bounds: Bounds }).nullable(),
+    area: z.object({ code: z.string(), name: z.string(), level: z.enum(areaLevels), bounds: Bounds, boundsVersion: Version }).nullable(),
     /** The agency whose head amends the catalogue. */
     catalogueKeeperId: Id.nullable(),
   }),
@@ -46,9 +60,9 @@ export const putServedBounds = operation({
   summary: { zh: '设置服务范围的经纬度；范围外的随手拍不予受理', en: 'Set the coordinates outside which reports are refused' },
   access: topAdministrators,
   params: idParams('organisationId'),
-  body: Bounds,
+  body: Bounds.extend(optionalVersion),
   returns: Done,
-  fails: ['KIND_NOT_APPLICABLE'],
+  fails: ['KIND_NOT_APPLICABLE', 'STALE_VERSION'],
 })
 
 export const putArea = operation({

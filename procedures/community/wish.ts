@@ -4,6 +4,7 @@
  */
 import { type Field, type Form, procedure, say } from '../engine/procedure.ts'
 import { coBuildingGroup, communityField, helpCategories } from './community.ts'
+import { deathOfApplicant } from '../engine/departure.ts'
 
 const shown = 'everybody'
 const communityLabel = say('所在村（社区）', 'Village or community')
@@ -113,6 +114,7 @@ export const wish = procedure({
       to: 'WITHDRAWN',
       anytime: true,
     },
+    die: { ...deathOfApplicant, from: ['POSTED', 'OPEN', 'UNCLAIMED', 'CLAIMED'], to: 'DROPPED' },
     drop: {
       words: say('终止', 'Terminate'),
       from: ['OPEN', 'UNCLAIMED', 'CLAIMED'],

@@ -229,8 +229,8 @@ export interface State {
   shown?: 'everybody' | 'below'
   /** The title of the PDF document issued on entering this state. */
   paper?: LocalizedText
-  /** Makes the document a signed, verifiable certificate, with an optional validity period. */
-  certificate?: { validMonths?: number }
+  /** Makes the document a signed, verifiable certificate, with an optional validity period. A `personal` one is cancelled when its holder dies. */
+  certificate?: { validMonths?: number; personal?: true }
   /**
    * Custom paragraphs for the document, in Chinese. A paragraph is omitted if an answer is missing. Placeholders:
    * - `{hours}`: an answer
@@ -335,6 +335,11 @@ export interface Step<C = Condition> {
   onDeparture?: string
   /** Limits `onDeparture` to an ended membership, so that a case about a suspended member goes on. */
   onlyIfFormer?: boolean
+  /**
+   * The machine takes this `anytime` step when the person named in the answers dies, or the applicant if they name none. Without such a
+   * step, the office gets a warning and a task.
+   */
+  onDeath?: true
   /** The organisation has a task to take this `anytime` step while a member in its form has left its roster or lost their vote. */
   replacesMembers?: true
   /**

@@ -5,6 +5,7 @@
 import { matters } from '#contract/directory/agencies'
 import { procedure, say } from '../engine/procedure.ts'
 import { reasonForm } from './application.ts'
+import { deathOfApplicant } from '../engine/departure.ts'
 
 const excludedMatters = new Set(['ANY', 'DISCIPLINE'])
 const whileInForce = { from: 'IN_FORCE', to: 'same', anytime: true } as const
@@ -100,6 +101,8 @@ export const mandate = procedure({
     returnOriginals: { words: say('退还原件', 'Return originals'), by: 'agent', ...whileInForce, form: 'papers' },
     used: { words: say('代办事项', 'Agent action'), by: 'machine', ...whileInForce, form: 'used' },
     revoke: { words: say('取消委托', 'Cancel authorisation'), from: ['ASKED', 'IN_FORCE'], by: 'citizen', to: 'ENDING', anytime: true },
+    // Source: 民法典 173.
+    die: { ...deathOfApplicant, from: ['ASKED', 'IN_FORCE'], to: 'ENDING' },
     expire: { words: say('委托到期', 'Expired'), from: 'IN_FORCE', by: 'machine', to: 'ENDING' },
     settle: {
       words: say('核对原件', 'Originals checked'),

@@ -50,7 +50,12 @@ export const seniorCard = procedure({
       words: { zh: '待窗口核验', en: 'Awaiting counter verification' },
       within: 'SVC-SENIOR-CARD.window',
     },
-    ISSUED: { words: { zh: '已发证', en: 'Issued' }, paper: { zh: '老年人优待证', en: 'Senior card' }, certificate: {}, end: 'done' },
+    ISSUED: {
+      words: { zh: '已发证', en: 'Issued' },
+      paper: { zh: '老年人优待证', en: 'Senior card' },
+      certificate: { personal: true },
+      end: 'done',
+    },
     REFUSED: { words: { zh: '不予办理', en: 'Refused' }, paper: { zh: '不予办理决定书', en: 'Decision of refusal' }, end: 'refused' },
     WITHDRAWN: { words: { zh: '已撤回', en: 'Withdrawn' }, end: 'withdrawn' },
   },

@@ -48,11 +48,29 @@ const despite: Form = {
 const justifyApproval = { words: say('说明批准理由', 'Justify approval'), to: 'same', form: 'despite', most: 3, anytime: true } as const
 const refusedState: State = { words: say('不予批准', 'Refused'), paper: say('不予批准决定书', 'Decision of refusal'), end: 'refused' }
 
+/** The certificates that give one person a status or qualification, and so end at their death. Source: 行政许可法 70. */
+const personalCertificates = new Set([
+  'border-area-pass',
+  'employment-card',
+  'legal-worker-licence',
+  'residence-permit',
+  'taxi-certificate',
+  'teacher-certificate',
+  'traditional-doctor-certificate',
+  'village-doctor-certificate',
+])
+
 /** Returns the document or certificate to issue on approval. */
 const resultDocument = ({ result }: Item): Pick<State, 'paper' | 'certificate'> =>
   result === undefined
     ? { paper: say('准予决定书', 'Approval decision') }
-    : { paper: result.name, certificate: result.validMonths === undefined ? {} : { validMonths: result.validMonths } }
+    : {
+        paper: result.name,
+        certificate: {
+          ...(result.validMonths !== undefined && { validMonths: result.validMonths }),
+          ...(personalCertificates.has(result.key) && { personal: true }),
+        },
+      }
 
 function buildItemForm(item: Item): Form {
   const { questions = {}, situations, promised, byPromise } = item

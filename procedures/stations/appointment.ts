@@ -4,6 +4,7 @@
  * reading applicants' answers.
  */
 import { procedure } from '../engine/procedure.ts'
+import { deathOfApplicant } from '../engine/departure.ts'
 
 const bookedStateSettings = {
   until: 'day',
@@ -112,6 +113,7 @@ export const appointment = procedure({
       form: 'reason',
       anytime: true,
     },
+    die: { ...deathOfApplicant, from: bookedStates, to: 'WITHDRAWN' },
     withdraw: { words: { zh: '取消预约', en: 'Cancel' }, from: bookedStates, by: 'resident', to: 'WITHDRAWN', anytime: true },
   },
   whole: [],

@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import { lockTree, recountAll } from '#modules/directory/organisations'
-import { type App, type Context, type LocalizedText, lockProjection, sql, transact, fileHoldsBackfill, startBackfill } from '#platform'
+import { type App, type Context, type LocalizedText, lockProjection, sql, transact, startBackfill } from '#platform'
 import type { Progress } from '../backup/manifest.ts'
 import { fileTable, loadCatalogue, type Table } from './catalogue.ts'
 import { describeColumns } from './encryption.ts'
@@ -135,7 +135,7 @@ export async function importArchive(
     if (conflicts.length > 0 || !apply) throw rollback
     await auditMeetingDigests(ctx, archive)
     await rebuildTotals(ctx, app, progress)
-    await startBackfill(ctx, fileHoldsBackfill)
+    for (const { name } of app.backfills) await startBackfill(ctx, name)
     const rows = archive.manifest.tables.find(({ name }) => name === 'members.member')?.rows ?? 0
     const purpose = `${root.name} ${root.id}`
     ctx.audit({ operation: auditOperation, county: root.areaCode.slice(0, 6), subjectId: id, rows }, { ...ctx.caller, purpose })

@@ -84,7 +84,7 @@ const exclusions: Readonly<Record<string, string>> = {
   'private to one user': `assessments.note assessments.pad news.favourite platform.notification platform.expired_notification
     platform.notification_choice platform.text_message`,
   'computed from the exported records': `analytics duties overview staffing statistics.count study.learned training.computation training.need
-    cases.calendar platform.event platform.file_hold`,
+    cases.calendar platform.event platform.file_hold persons.death persons.deceased persons.follow_up`,
   'temporary data; its results are exported': `identity imports sync papers library.upload_part live.segment partners.delivery
     exhibition.kiosk_step announcements.delivery`,
   'settings or operating state of the installation': `cascades exchange setup sms status provisions.confirmation platform.attempt platform.daily_quota
@@ -104,7 +104,7 @@ export const omittedColumns: Readonly<Record<string, readonly string[]>> = {
   'live.broadcast': ['stream_key_hash'],
   'maps.base': ['address_sealed'],
   'partners.partner': ['key_hash', 'signing_sealed', 'webhook'],
-  'platform.account': ['password_hash', 'must_change_password', 'password_accepted_at', 'accepted_password_hashes'],
+  'platform.account': ['password_hash', 'must_change_password', 'password_accepted_at', 'accepted_password_hashes', 'is_deceased'],
   'platform.agreement': ['asked_sealed', 'hash', 'matter'],
   'platform.file': ['sweep_after'],
   'ratings.rating': ['secret_hash'],

@@ -47,13 +47,14 @@ import { LowPriorityScheduler } from './load/lowPriority.ts'
 import type { Secrets } from './runtime/secrets.ts'
 import { Sessions } from './auth/sessions.ts'
 import type { SmsGateway } from './notifications/sms.ts'
-import { platformTables } from './db/tables.ts'
+import { platformTables, type TableDefinition } from './db/tables.ts'
 import type { Witness } from './audit/witnessClient.ts'
 import { runWitnessWorker } from './audit/witnessWorker.ts'
-import { backfillJob } from './events/backfills.ts'
+import { backfillJob, type Backfill } from './events/backfills.ts'
 import { createFileHoldsBackfill } from './files/holdBackfill.ts'
 import { sweepUnheldFiles } from './files/holds.ts'
 import { releaseApprovalFiles } from './approvals.ts'
+import { buildIndexesJob } from './db/indexes.ts'
 
 /** Dependencies of a gateway that stores its settings and log in the database. The pool bypasses row-level security. */
 export type GatewayParts = Pick<Services, 'pool' | 'secrets' | 'metrics' | 'origin' | 'log' | 'smsUrl'>
@@ -125,6 +126,7 @@ export interface App {
   services: Services
   projections: readonly Projection[]
   jobs: readonly Job[]
+  backfills: readonly Backfill[]
   log: Logger
   /** Lets background work yield to requests. */
   lowPriority: LowPriorityScheduler
@@ -270,6 +272,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     services,
     projections,
     jobs,
+    backfills: listBackfills(options),
     log,
     lowPriority,
     async startWorker(onTime = true) {
@@ -307,9 +310,16 @@ export async function createApp(options: AppOptions): Promise<App> {
   }
 }
 
-function platformJobs({ secrets, modules }: AppOptions, { audit, files, digests, outgoing }: Services): Job[] {
+const listTables = ({ modules }: AppOptions): TableDefinition[] => [...platformTables, ...modules.flatMap((module) => module.tables)]
+
+const listBackfills = (options: AppOptions): Backfill[] => [
+  createFileHoldsBackfill(options.secrets, listTables(options)),
+  ...options.modules.flatMap(({ backfills = [] }) => backfills),
+]
+
+function platformJobs(options: AppOptions, { audit, files, digests, outgoing }: Services): Job[] {
   const digestCursor: DigestCursor = {}
-  const tables = [...platformTables, ...modules.flatMap((module) => module.tables)]
+  const [{ secrets, url }, tables] = [options, listTables(options)]
   return [
     addPartitionsJob,
     expireNotificationsJob,
@@ -317,7 +327,8 @@ function platformJobs({ secrets, modules }: AppOptions, { audit, files, digests,
     pushUrgentJob(digests),
     sendUrgentSmsJob({ secrets, outgoing }),
     keyRotationJob(secrets, tables),
-    backfillJob([createFileHoldsBackfill(secrets, tables), ...modules.flatMap(({ backfills = [] }) => backfills)]),
+    backfillJob(listBackfills(options)),
+    buildIndexesJob(url, tables),
     // 03:20 in Asia/Shanghai. It takes minutes, so the job only starts it.
     { name: 'platform.verifyAudit', cron: '20 19 * * *', steps: async () => audit?.verify('nightly') },
     // 08:05, 12:05 and 18:05 in Asia/Shanghai: one digest a day, at the first of them that finds something new.

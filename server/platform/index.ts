@@ -42,7 +42,7 @@ export { Files, claimAnonymousFiles, exemptFromQuota, type FileDescription, asse
 export { addFileHolds, deleteFiles, eraseFiles, fileHoldsBackfill, holdFiles, isHeldSql, type RecordFiles } from './files/holds.ts'
 export { readRecordFiles } from './files/holdBackfill.ts'
 export { anonymousOwner, claimedFileOwner, systemOwner } from './files/owners.ts'
-export { isBackfillPendingSql, startBackfill } from './events/backfills.ts'
+export { type Backfill, isBackfillPendingSql, startBackfill, tableBackfill } from './events/backfills.ts'
 export { retentionDays } from './auth/purge.ts'
 export { sendToSyslog } from './logs/syslog.ts'
 export { findProgram, getSandboxState, readProgramOutput, type RunningProgram, spawnSandboxed } from './runtime/sandbox.ts'
@@ -193,8 +193,25 @@ export {
   nodeHistory,
   nodePath,
   nodeReference,
+  areaHandledBy,
+  areaHistory,
+  areaSetting,
   pastPath,
   type Reference,
   type ReferenceRule,
 } from './references/declarations.ts'
-export { applyChange, applyMove, countAffected, listRules, movePathColumn } from './references/runner.ts'
+export { applyChange, applyMove, countAffected, listReferences, listRules, movePathColumn } from './references/runner.ts'
+export {
+  type AskRule,
+  type Death,
+  type Departures,
+  identityReference,
+  ownData,
+  personHandledBy,
+  personHistory,
+  type PersonReference,
+  personReference,
+  postHolder,
+} from './references/personDeclarations.ts'
+export { applyDepartures, endRecordsOfDeceased, isAffectedByDeathSql, listPersonRules } from './references/personRunner.ts'
+export { assertUnchanged, versionOf } from './db/versions.ts'

@@ -46,6 +46,15 @@ test('every column that holds the id of an organisation or an agency is declared
   expect(found.filter((column) => declarationOf(column) === undefined).map((column) => column.join('.'))).toEqual([])
 })
 
+test('every column that holds the id of a member, a person or an account is declared', async () => {
+  const namesPerson = sql`exists (select from regexp_matches(value, '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'g') found
+    where found[1]::uuid in (select id from members.member union all select id from persons.person union all select id from platform.account))`
+  const found = await transact(app.jobsPool, (ctx) => findColumns(ctx, '{uuid,uuid[],jsonb}', 50, namesPerson))
+  expect(found.length).toBeGreaterThan(60)
+  const undeclared = found.filter((column) => declarationOf(column) === undefined).map((column) => column.join('.'))
+  expect(undeclared).toEqual(['persons.person.id', 'members.member.id'])
+})
+
 test('every upload of the demo is held', async () => {
   expect(await findHoldFaults(app, modules)).toEqual([])
 })

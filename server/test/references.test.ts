@@ -76,6 +76,11 @@ const applyAgain = async (): Promise<void> => {
 /** Rules whose rows need a real case or member. The tests of their modules cover them. */
 const testedElsewhere: Readonly<Record<string, string>> = {
   'cases.case.about_id': 'agencies/closing.test.ts',
+  'knowledge.question.organisation_id': 'knowledge.test.ts',
+  'incidents.incident.desk_unit_id': 'the tests of incidents',
+  'incidents.assignment.unit_id': 'the tests of incidents',
+  'incidents.instruction.unit_id': 'the tests of incidents',
+  'incidents.instruction.sender_unit_id': 'the tests of incidents',
   'cases.case.received_by': 'the tests of elections',
   'forms.reply.sender_node_id': 'the test of a 请示 below',
   'transfers.transfer.branch_id': 'the tests of transfers',

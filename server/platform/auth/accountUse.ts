@@ -5,11 +5,15 @@ import { type RawBuilder, sql } from '../db/database.ts'
 const personalRoles = sql.join(roleNames.filter((role) => !isOffice(role)).map((role) => sql.lit(role)))
 
 /**
- * SQL: can account `a` be used? Disuse suspends only its staff posts; closure and an administrator's suspension stop all use.
+ * SQL: may account `a` be signed in? Disuse suspends only its staff posts; closure and an administrator's suspension stop all use.
  * @param role the role in which it would act; default: as a private person
  */
-export const isAccountInUseSql = (role?: RawBuilder<unknown>): RawBuilder<boolean> => sql<boolean>`(a.closed_at is null
+export const isAccountEnabledSql = (role?: RawBuilder<unknown>): RawBuilder<boolean> => sql<boolean>`(a.closed_at is null
   and (a.suspended_at is null or (a.suspension_cause = 'DISUSE' ${role === undefined ? sql`` : sql`and ${role} in (${personalRoles})`})))`
+
+/** SQL: can work or a message be sent to account `a`? A dead person's account stays enabled, so that a wrong record locks no user out. */
+export const isAccountInUseSql = (role?: RawBuilder<unknown>): RawBuilder<boolean> =>
+  sql<boolean>`(${isAccountEnabledSql(role)} and not a.is_deceased)`
 
 /** SQL: is post `p` valid today? The sub-selects compute the day once, instead of for each row. */
 export const isCurrentPostSql = sql`p.from_day <= (select platform.today()) and (p.until_day is null or p.until_day >= (select platform.today()))`

@@ -9,7 +9,7 @@ import type { Hierarchy } from '../db/hierarchy.ts'
 import { insert } from '../db/rows.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { applySignInPolicyOffline, isStaffPostSql, staffSessionStateSql } from './staff/sessionState.ts'
-import { isAccountInUseSql, isCurrentPostSql, isUsablePostSql } from './accountUse.ts'
+import { isAccountEnabledSql, isCurrentPostSql, isUsablePostSql } from './accountUse.ts'
 import { endPostSql } from './posts.ts'
 
 export const sessionDays = 180
@@ -52,7 +52,7 @@ interface PostRow {
 
 const postColumns = sql`p.id as "postId", p.role, p.node_id, p.from_day as "from", p.until_day as "until"`
 /** SQL: session `s` and its account `a` are still valid. */
-const isSessionValidSql = sql`s.revoked_at is null and s.expires_at > platform.now() and ${isAccountInUseSql()}`
+const isSessionValidSql = sql`s.revoked_at is null and s.expires_at > platform.now() and ${isAccountEnabledSql()}`
 
 /**
  * Creates a session token. It carries the account id and a MAC, so forged tokens are rejected without a query, and write access to

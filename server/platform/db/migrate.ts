@@ -1,6 +1,7 @@
 /**
  * Brings a database to the current schema: numbered `.sql` files per module, each applied once. The whole upgrade is one transaction, so a failure
- * leaves a database that the previous version still opens. A migration therefore cannot use `commit`, `vacuum` or `create index concurrently`.
+ * leaves a database that the previous version still opens. A migration therefore cannot use `commit`, `vacuum` or `create index concurrently`;
+ * a table declares such an index instead (indexes.ts).
  */
 import { createHash } from 'node:crypto'
 import { readdir, readFile } from 'node:fs/promises'
@@ -13,6 +14,7 @@ import { syncAccess } from './migrateAccess.ts'
 import { prepareValueChecks, syncValueChecks } from './migrateChecks.ts'
 import { migrateQueue } from './migrateQueue.ts'
 import { type TableDefinition, platformTables } from './tables.ts'
+import { createSmallIndexes } from './indexes.ts'
 
 const migrationLockId = 7_164_021
 
@@ -84,6 +86,7 @@ async function upgrade(client: pg.Client, folders: readonly MigrationFolder[]): 
   )
   await syncClockDefaults(client)
   await syncValueChecks(client, tables)
+  await createSmallIndexes(client, tables)
   await syncAccess(client, schemas, tables)
   return pending.map(({ name }) => name)
 }

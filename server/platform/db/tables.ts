@@ -2,8 +2,9 @@
 import type { RecordFiles } from '../files/holds.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import type { Context } from './context.ts'
-import type { RawBuilder } from './database.ts'
+import { type RawBuilder, sql } from './database.ts'
 import { nodeHandledBy, nodeHistory, pastPath, type References } from '../references/declarations.ts'
+import { personHandledBy, personHistory, ownData, personReference } from '../references/personDeclarations.ts'
 
 /**
  * `placement` is only a declaration: all tables are in one database. `reference`: small lookup data. `distributed`: could be split by the
@@ -22,9 +23,14 @@ export type TableDefinition = {
   values?: Readonly<Record<string, readonly string[]>>
   /** Columns encrypted with `Secrets.seal`, listed so that key rotation can re-encrypt them. */
   sealed?: readonly EncryptedColumn[]
+  /**
+   * Non-unique indexes that are built while the platform serves, if the table is large (indexes.ts). By name, each is the SQL that follows
+   * the table in `create index`. To change one, give it a new name.
+   */
+  indexes?: Readonly<Record<string, string>>
   /** Where its rows contain the ids of files. */
   files?: FileColumns
-  /** The columns that point at a node. */
+  /** The columns that point at a node, an area or a person. */
   references?: References
 } & ({ placement: 'reference' | 'local' } | { placement: 'distributed'; by: 'county' | 'account_id' })
 
@@ -53,7 +59,7 @@ export const platformTables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'ids only, read by projections',
-    references: { node_id: nodeHistory, subject_id: nodeHistory, data: nodeHistory, path: pastPath('history') },
+    references: { node_id: nodeHistory, subject_id: nodeHistory, data: nodeHistory, path: pastPath('history'), account_id: personHistory },
   },
   { table: 'platform.job_failure', placement: 'local', open: 'no persons' },
   { table: 'platform.rekeyed', placement: 'local', open: 'no persons' },
@@ -63,7 +69,7 @@ export const platformTables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'written for every caller, read by subject',
-    references: { subject_id: nodeHistory, post_node_id: nodeHistory },
+    references: { subject_id: nodeHistory, post_node_id: nodeHistory, account_id: personHistory },
   },
   { table: 'platform.witness_end', placement: 'local', open: 'no persons' },
   {
@@ -72,19 +78,34 @@ export const platformTables: TableDefinition[] = [
     values: { suspension_cause: ['ADMINISTRATOR', 'DISUSE'] },
     open: 'phone numbers are encrypted; looked up by keyed hash before authentication',
     sealed: [{ column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } }],
+    references: {
+      person_id: personHandledBy('links the records of one person; a closure clears it'),
+      id: personReference({ on: 'died', policy: 'end', isLive: sql`not t.is_deceased`, set: sql`is_deceased = true` }),
+      subject_id: personHandledBy('links the records of one person; a closure clears it'),
+    },
   },
   {
     table: 'platform.post',
     placement: 'local',
     open: 'read to determine the scope',
-    references: { node_id: nodeHandledBy('the module that ends a node also ends its posts') },
+    references: {
+      node_id: nodeHandledBy('the module that ends a node also ends its posts'),
+      account_id: personHandledBy('ends with the membership or the account'),
+      granted_by: personHistory,
+    },
   },
-  { table: 'platform.session', placement: 'local', open: 'read before authentication' },
+  {
+    table: 'platform.session',
+    placement: 'local',
+    open: 'read before authentication',
+    references: { account_id: personHandledBy('valid only while the account is enabled') },
+  },
   {
     table: 'platform.external_identity',
     placement: 'local',
     open: 'encrypted; looked up by keyed hash before authentication',
     sealed: [{ column: 'subject_sealed', hash: { column: 'subject_hash', kind: 'external identity' } }],
+    references: { account_id: ownData },
   },
   { table: 'platform.sign_in_policy', placement: 'local', open: 'no persons' },
   {
@@ -93,14 +114,16 @@ export const platformTables: TableDefinition[] = [
     values: { kind: ['TOTP', 'PASSKEY'] },
     open: 'encrypted; read during authentication',
     sealed: [{ column: 'sealed' }],
+    references: { account_id: ownData },
   },
-  { table: 'platform.recovery_code', placement: 'local', open: 'hashes only' },
+  { table: 'platform.recovery_code', placement: 'local', open: 'hashes only', references: { account_id: ownData } },
   {
     table: 'platform.factor_challenge',
     placement: 'local',
     values: { purpose: ['ADD_TOTP', 'ADD_PASSKEY', 'VERIFY_PASSKEY'] },
     open: 'encrypted; read by session',
     sealed: [{ column: 'sealed' }],
+    references: { account_id: ownData },
   },
   { table: 'platform.one_time_code', placement: 'local', open: 'keyed hashes only, deleted after a day' },
   {
@@ -109,7 +132,13 @@ export const platformTables: TableDefinition[] = [
     open: 'encrypted; also written for unregistered numbers, deleted when sent or expired',
     sealed: [{ column: 'sealed' }],
   },
-  { table: 'platform.daily_quota', placement: 'distributed', by: 'account_id', open: 'counts only' },
+  {
+    table: 'platform.daily_quota',
+    placement: 'distributed',
+    by: 'account_id',
+    open: 'counts only',
+    references: { account_id: personHistory },
+  },
   { table: 'platform.attempt', placement: 'local', open: 'no persons' },
   {
     table: 'platform.agreement',
@@ -119,11 +148,41 @@ export const platformTables: TableDefinition[] = [
     open: 'read by approvers in any of their posts',
     sealed: [{ column: 'asked_sealed' }],
     files: { held: ['asked_sealed'] },
-    references: { node_id: nodeHandledBy('superiors can still decide it, and it expires in a week') },
+    references: {
+      node_id: nodeHandledBy('superiors can still decide it, and it expires in a week'),
+      account_id: personHandledBy('the post of the requester is checked again on approval'),
+      concerns: personHistory,
+      decided_by: personHistory,
+    },
   },
-  { table: 'platform.notification', placement: 'distributed', by: 'account_id', open: 'written for others, read by account' },
-  { table: 'platform.expired_notification', placement: 'distributed', by: 'account_id', open: 'keys only; read to notify other users' },
-  { table: 'platform.notification_choice', placement: 'distributed', by: 'account_id', open: 'read to notify other users' },
+  {
+    table: 'platform.notification',
+    placement: 'distributed',
+    by: 'account_id',
+    open: 'written for others, read by account',
+    references: {
+      account_id: personReference(...ownData.rules, {
+        on: 'died',
+        policy: 'end',
+        isLive: sql`t.digested_at is null`,
+        set: sql`digested_at = platform.now()`,
+      }),
+    },
+  },
+  {
+    table: 'platform.expired_notification',
+    placement: 'distributed',
+    by: 'account_id',
+    open: 'keys only; read to notify other users',
+    references: { account_id: ownData },
+  },
+  {
+    table: 'platform.notification_choice',
+    placement: 'distributed',
+    by: 'account_id',
+    open: 'read to notify other users',
+    references: { account_id: ownData },
+  },
   {
     table: 'platform.push_subscription',
     placement: 'distributed',
@@ -135,8 +194,15 @@ export const platformTables: TableDefinition[] = [
         hash: { column: 'address_hash', kind: 'push-address', of: (text) => (JSON.parse(text) as { endpoint: string }).endpoint },
       },
     ],
+    references: { account_id: ownData },
   },
-  { table: 'platform.text_message', placement: 'distributed', by: 'account_id', open: 'written for others, read by account' },
+  {
+    table: 'platform.text_message',
+    placement: 'distributed',
+    by: 'account_id',
+    open: 'written for others, read by account',
+    references: { account_id: ownData },
+  },
   {
     table: 'platform.trusted_key',
     placement: 'local',
@@ -149,7 +215,12 @@ export const platformTables: TableDefinition[] = [
   { table: 'platform.pending_key', placement: 'local', open: 'no persons' },
   { table: 'platform.video_room', placement: 'local' },
   { table: 'platform.video_stay', placement: 'local' },
-  { table: 'platform.file', placement: 'local', open: 'read by account, or through the record that holds it' },
+  {
+    table: 'platform.file',
+    placement: 'local',
+    open: 'read by account, or through the record that holds it',
+    references: { account_id: personHandledBy('the records that hold it decide') },
+  },
   {
     table: 'platform.file_hold',
     placement: 'local',

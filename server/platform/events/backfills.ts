@@ -5,6 +5,7 @@
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
 import type { Job } from './jobs.ts'
+import { getKeyset } from '../db/keyset.ts'
 
 export interface Backfill {
   /** `module.thing`. It is stored, so never rename it. */
@@ -16,6 +17,25 @@ export interface Backfill {
    */
   step(ctx: Context, position: unknown): Promise<unknown>
 }
+
+const rowsPerBatch = 2000
+
+/** Creates a backfill that walks a table by its primary key. @param work gets an SQL condition for the batch's rows, without a table alias */
+export const tableBackfill = (
+  name: string,
+  table: string,
+  work: (ctx: Context, isInBatch: RawBuilder<boolean>) => Promise<unknown>,
+): Backfill => ({
+  name,
+  async step(ctx, position) {
+    const keyset = await getKeyset(ctx, table)
+    const isAfter = keyset.isAfter(position as string[] | null)
+    const last = await ctx.find(sql<{ cursor: string[] }>`
+      select ${keyset.cursor} as cursor from ${sql.table(table)} where ${isAfter} order by ${keyset.columns} offset ${rowsPerBatch - 1} limit 1`)
+    await work(ctx, last === undefined ? isAfter : sql`${isAfter} and ${keyset.isUpTo(last.cursor)}`)
+    return last?.cursor
+  },
+})
 
 /** SQL: is this backfill unfinished? */
 export const isBackfillPendingSql = (name: string): RawBuilder<boolean> => sql`exists (select from platform.backfill where name = ${name})`

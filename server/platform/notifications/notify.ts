@@ -83,7 +83,7 @@ export const wasNotifiedSql = (accountId: RawBuilder<unknown>, once: RawBuilder<
   (select true from platform.notification sent where sent.account_id = ${accountId} and sent.once = ${once}),
   (select true from platform.expired_notification sent where sent.account_id = ${accountId} and sent.once = ${once}), false))`
 
-/** Adds notifications to inboxes unless the recipient muted the kind; idempotent. @returns how many were new */
+/** Adds notifications to inboxes unless the recipient muted the kind or has died; idempotent. @returns how many were new */
 export async function notify(ctx: Context, notices: readonly Notice[]): Promise<number> {
   if (notices.length === 0) return 0
   await deleteNotifications(
@@ -99,6 +99,7 @@ export async function notify(ctx: Context, notices: readonly Notice[]): Promise<
     left join platform.notification_choice c on c.account_id = n.account_id
     where (n.kind <> all(coalesce(c.muted, '{}')) or n.id = any(${urgentIds}::uuid[]))
       and not ${wasNotifiedSql(sql`n.account_id`, sql`n.once`)}
+      and (select a.is_deceased from platform.account a where a.id = n.account_id) is not true
     on conflict (account_id, once) do nothing returning id`)
   return rows.length
 }

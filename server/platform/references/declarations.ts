@@ -3,6 +3,7 @@ import type { Node } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import type { RawBuilder } from '../db/database.ts'
 import type { LocalizedText } from '../runtime/errors.ts'
+import type { PersonReference } from './personDeclarations.ts'
 
 /** A node is `merged` or `closed` into a successor, and `dissolved` without one. Only a rule with `run` can be for `moved`. */
 export type ChangeKind = 'moved' | 'merged' | 'dissolved' | 'split' | 'closed'
@@ -64,8 +65,15 @@ export interface Reference {
   reason?: string
 }
 
+/** An area's code is permanent, and a retired area names its successor, so no row needs a rule. Its office's closure moves the work. */
+export interface AreaReference {
+  to: 'area'
+  rules: readonly never[]
+  reason: string
+}
+
 /** By column. A column named `path` is a `nodePath` unless it is declared. */
-export type References = Readonly<Record<string, Reference>>
+export type References = Readonly<Record<string, Reference | PersonReference | AreaReference>>
 
 /** A node's id, with what happens to the row when the node ends. */
 export const nodeReference = (...rules: ReferenceRule[]): Reference => ({ to: 'node', rules })
@@ -79,6 +87,12 @@ export const nodeDerived: Reference = nodeHandledBy('derived')
 export const nodePath: Reference = { to: 'path', rules: [] }
 /** A path that a move must not rewrite. */
 export const pastPath = (reason: string): Reference => ({ to: 'pastPath', rules: [], reason })
+/** An area's code, with what happens to the row when the area is retired. */
+export const areaHandledBy = (reason: string): AreaReference => ({ to: 'area', rules: [], reason })
+/** The row stays with a retired area, so that totals stay. */
+export const areaHistory: AreaReference = areaHandledBy('history')
+/** A setting of the area. After a retirement, the successor's own applies. */
+export const areaSetting: AreaReference = areaHandledBy('the successor has its own')
 
 export interface TableReferences {
   table: string

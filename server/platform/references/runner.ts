@@ -1,9 +1,9 @@
-/** Applies the declared references of all modules to a change, and counts the same rows for its preview. */
+/** Applies the declared references of all modules to a change of a node, and counts the same rows for its preview. */
 import { type Node, Scope } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
 import { platformTables } from '../db/tables.ts'
-import type { ChangeKind, NodeChange, Reference, ReferenceRule, TableReferences } from './declarations.ts'
+import type { ChangeKind, NodeChange, Reference, ReferenceRule, TableReferences, References } from './declarations.ts'
 import { tablesHook } from '../hooks/registry.ts'
 
 /** A rule with the column that declares it. */
@@ -15,19 +15,25 @@ export interface ColumnRule extends Pick<Reference, 'to' | 'pointsAt'> {
 
 const listTables = ({ hooks }: Pick<Context, 'hooks'>): TableReferences[] => [...platformTables, ...hooks.all(tablesHook).flat()]
 
-/** Lists the rules for one kind of change, in the order of the modules and their tables. */
-export const listRules = (ctx: Pick<Context, 'hooks'>, kind: ChangeKind): ColumnRule[] =>
+/** Lists every declaration, in the order of the modules and their tables. A column can have one in each module. */
+export const listReferences = (ctx: Pick<Context, 'hooks'>): { table: string; column: string; reference: References[string] }[] =>
   listTables(ctx).flatMap(({ table, references = {} }) =>
-    Object.entries(references).flatMap(([column, { rules, ...target }]) =>
-      rules.filter(({ on }) => on.includes(kind)).map((rule) => ({ ...target, table, column, rule })),
-    ),
+    Object.entries(references).map(([column, reference]) => ({ table, column, reference })),
   )
+
+const isOfNode = (reference: References[string]): reference is Reference => ['node', 'path', 'pastPath'].includes(reference.to)
+
+/** Lists the rules for one kind of change. */
+export const listRules = (ctx: Pick<Context, 'hooks'>, kind: ChangeKind): ColumnRule[] =>
+  listReferences(ctx).flatMap(({ table, column, reference }) => {
+    if (!isOfNode(reference)) return []
+    const { rules, ...target } = reference
+    return rules.filter(({ on }) => on.includes(kind)).map((rule) => ({ ...target, table, column, rule }))
+  })
 
 async function listPathColumns(ctx: Context): Promise<{ table: string; column: string }[]> {
   const tables = listTables(ctx)
-  const declared = tables.flatMap(({ table, references = {} }) =>
-    Object.entries(references).map(([column, { to }]) => ({ table, column, to })),
-  )
+  const declared = listReferences(ctx).map(({ table, column, reference }) => ({ table, column, to: reference.to }))
   const named = await ctx.query(sql<{ table: string; column: string }>`
     select name as table, 'path' as column from unnest(${[...new Set(tables.map(({ table }) => table))]}::text[]) with ordinality t (name, n)
     where exists (select from pg_attribute where attrelid = to_regclass(name) and attname = 'path') order by n`)

@@ -1,17 +1,19 @@
 /**
- * Checks that each column that points at an organisation, an agency or a file says what happens when its target changes. Columns are found
- * by name here; references.test.ts and the check at the end of each API test find the others by their data.
+ * Checks that each column that points at an organisation, an agency, an area, a person or a file says what happens when its target changes.
+ * Columns are found by name here; the demo's test and the check at the end of each API test find the others by their data.
  */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { platformTables } from '#platform'
+import { procedures } from '#procedures/definitions'
 import { modules } from '../../intranet.ts'
 
-const rowTypes = readFileSync(new URL('../../rows.generated.d.ts', import.meta.url), 'utf8')
-const toSnakeCase = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
-const columns = [...rowTypes.matchAll(/^ {4}'(.+)': \{$([^]+?)^ {4}\}/gm)].flatMap(([, table, body = '']) =>
-  [...body.matchAll(/^ {6}(\w+):/gm)].map(([, column = '']) => `${table}.${toSnakeCase(column)}`),
-)
+const dictionary = readFileSync(new URL('../../../docs/data-dictionary.md', import.meta.url), 'utf8').replaceAll('"', '')
+const typedColumns = dictionary.split(/^## /m).flatMap((section) => {
+  const table = section.split('\n', 1)[0]
+  return [...section.matchAll(/^\| `(\w+)` \| (\w+)/gm)].map(([, column, type]) => ({ name: `${table}.${column}`, type }))
+})
+const columns = typedColumns.map(({ name }) => name)
 
 const tables = [...platformTables, ...modules.flatMap((module) => module.tables)]
 const qualify = (table: string, names: readonly string[]): string[] => names.map((name) => `${table}.${name}`)
@@ -30,6 +32,38 @@ test('every column that points at an organisation or an agency is declared', () 
   const found = columns.filter((column) => nodeColumn.test(column) && !otherTargets.test(column))
   expect(found.length).toBeGreaterThan(120)
   expect(found.filter((column) => !references.includes(column))).toEqual([])
+})
+
+const personColumn = /[._](account|member|person|applicant|leader|contact)_ids?$|_by$|\.(by_account|concerns|hands)$/
+
+test('every column that points at a member, a person or an account is declared', () => {
+  const found = typedColumns.filter(({ name, type }) => (type === 'uuid' && personColumn.test(name)) || name.endsWith('identity_hash'))
+  expect(found.length).toBeGreaterThan(130)
+  expect(found.filter(({ name }) => !references.includes(name))).toEqual([])
+})
+
+test('every column that points at an area is declared', () => {
+  const found = columns.filter((column) => column.endsWith('area_code'))
+  expect(found.length).toBeGreaterThan(15)
+  expect(found.filter((column) => !references.includes(column))).toEqual([])
+})
+
+/** The member fields of cases that need no step marked `onDeparture` or `replacesMembers`, and why. */
+const unmarkedFields: Readonly<Record<string, string>> = {
+  'admission.candidate': 'admission.follow ends or copies the case',
+  'transfer.member': 'transfers.followOthers ends the transfer',
+  'volunteer-hours.member': 'history',
+}
+
+test('every field of a case that names a member has a step for their departure, or a reason', () => {
+  const found = procedures.flatMap(({ code, forms, steps }) => {
+    const marked = Object.values(steps).flatMap(({ onDeparture, replacesMembers, form = '' }) =>
+      replacesMembers === true ? Object.keys(forms[form] ?? {}) : [onDeparture],
+    )
+    const fields = Object.values(forms).flatMap((form) => Object.entries(form))
+    return fields.flatMap(([key, { type }]) => (type === 'member' && !marked.includes(key) ? [`${code}.${key}`] : []))
+  })
+  expect(new Set(found)).toEqual(new Set(Object.keys(unmarkedFields)))
 })
 
 test('every file column is held, or says why it is not', () => {

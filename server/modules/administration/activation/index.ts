@@ -1,7 +1,7 @@
 /** Activation codes 激活码: printed one-time codes for the first sign-in without SMS. */
 import { accountInUseHook } from '#modules/core/staffing'
 import { phoneChangeHook } from '#modules/directory/members'
-import { lazySeed, type Module } from '#platform'
+import { lazySeed, type Module, ownData, personHistory } from '#platform'
 import { listLinkTasks, matchingAccountsProjection } from './link.ts'
 import { isInUse } from './people.ts'
 import { listPhoneChangeTasks, phoneChangeHooks } from './phoneChanges.ts'
@@ -11,8 +11,18 @@ import { routes } from './routes.ts'
 export const activation: Module = {
   name: 'activation',
   tables: [
-    { table: 'activation.code', placement: 'local', open: 'keyed hashes; checked before anybody has signed in' },
-    { table: 'activation.reset', placement: 'local', open: 'ids and times only; read before anybody has signed in' },
+    {
+      table: 'activation.code',
+      placement: 'local',
+      open: 'keyed hashes; checked before anybody has signed in',
+      references: { person_id: ownData, issued_by: personHistory },
+    },
+    {
+      table: 'activation.reset',
+      placement: 'local',
+      open: 'ids and times only; read before anybody has signed in',
+      references: { account_id: ownData },
+    },
   ],
   handlers: routes,
   hooks: [phoneChangeHook.implement(phoneChangeHooks), successorCodeApproval, accountInUseHook.implement(isInUse)],

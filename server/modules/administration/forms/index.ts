@@ -2,7 +2,7 @@
 import { replyStates } from '#contract/administration/forms'
 import { caseStepsHook } from '#modules/core/cases'
 import { formRepliesHook } from '#modules/portal/privacy'
-import { lazySeed, type Module, nodeHistory, nodeReference, sql } from '#platform'
+import { lazySeed, type Module, nodeHistory, nodeReference, sql, personHandledBy } from '#platform'
 import { approvalHooks, listReturnedTasks } from './approvals.ts'
 import { collectionHooks } from './collections.ts'
 import { listNewFormTasks } from './newForms.ts'
@@ -45,6 +45,7 @@ export const forms: Module = {
           what: { zh: '份填写记录', en: 'form replies' },
         }),
         sender_node_id: senderNodeReference,
+        account_id: personHandledBy('the module erases a reply with its files and approval'),
       },
     },
     { table: 'forms.reminder', placement: 'local', open: 'no persons', references: { unit_id: nodeHistory } },

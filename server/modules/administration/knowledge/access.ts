@@ -1,7 +1,7 @@
 /** Who may read and edit a document. No path is stored: access follows today's tree, so moves and mergers apply at once. */
 import { holds, isAgency } from '#contract/roles'
 import { countyAndAncestors } from '#modules/core/cases'
-import { placesWithin, withPredecessors } from '#modules/directory/agencies'
+import { placesWithin, withPredecessors, withPredecessorIds } from '#modules/directory/agencies'
 import { superiorPaths } from '#modules/directory/organisations'
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
 
@@ -14,7 +14,7 @@ export const isInForceSql = sql`(not d.is_withdrawn and d.effective_from <= (sel
   and (d.effective_until is null or d.effective_until >= (select platform.today())))`
 
 /** SQL: an array of this office and of those whose documents and questions it has inherited. */
-export const ownOfficeIds = ({ id }: Node): RawBuilder<string[]> => withPredecessors(sql`select ${id}::uuid`)
+export const ownOfficeIds = ({ id }: Node): RawBuilder<string[]> => withPredecessorIds(id)
 
 /** A department addresses all agencies in its area. Internal documents never cross between the party and the government. */
 const selectIssuersFor = (node: Node): RawBuilder<unknown> =>

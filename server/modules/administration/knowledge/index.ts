@@ -1,7 +1,7 @@
 /** The local knowledge base (政策问答): an office's documents and answers, and questions to the superior. */
 import { knowledgeAudiences, knowledgeKinds } from '#contract/administration/knowledge'
-import { lazySeed, type Module, nodeHandledBy } from '#platform'
-import { listQuestionTasks, rerouteQuestions } from './questions.ts'
+import { lazySeed, type Module, nodeHandledBy, personHistory, ownData } from '#platform'
+import { listQuestionTasks, rerouteQuestions, answeringOfficeReference } from './questions.ts'
 import { routes } from './routes.ts'
 
 export { searchKnowledge } from './search.ts'
@@ -14,7 +14,7 @@ export const knowledge: Module = {
       placement: 'local',
       values: { kind: knowledgeKinds, audience: knowledgeAudiences },
       open: 'read from below the issuer and by visitors; every query filters by audience',
-      references: { organisation_id: nodeHandledBy('the successor reads and edits it') },
+      references: { organisation_id: nodeHandledBy('the successor reads and edits it'), withdrawn_by: personHistory },
     },
     {
       table: 'knowledge.passage',
@@ -25,7 +25,7 @@ export const knowledge: Module = {
       table: 'knowledge.question',
       placement: 'local',
       open: 'written for a higher office; every query selects by asker or office',
-      references: { organisation_id: nodeHandledBy('rerouteQuestions passes it on') },
+      references: { organisation_id: answeringOfficeReference, account_id: ownData },
     },
   ],
   handlers: routes,

@@ -19,6 +19,9 @@ import {
   type TableRow,
   type Task,
   validationError,
+  addJob,
+  nodeReference,
+  type Reference,
 } from '#platform'
 import { dayOf } from '#rules'
 import { ownOfficeIds } from './access.ts'
@@ -160,6 +163,15 @@ export async function rerouteQuestions(ctx: Context, canSendSms: boolean): Promi
     if (office !== undefined) await moveQuestion(ctx, id, office)
   }
 }
+
+/** The job chooses the next office, because that depends on who can sign in. */
+export const answeringOfficeReference: Reference = nodeReference({
+  on: ['merged', 'dissolved', 'closed'],
+  policy: 'follow',
+  isLive: () => sql`t.replied_at is null`,
+  what: { zh: '个待答复的政策提问', en: 'unanswered policy questions' },
+  run: (ctx) => addJob(ctx, 'knowledge.rerouteQuestions', {}, { key: 'knowledge.rerouteQuestions' }),
+})
 
 /** Lists the 20 questions that have waited longest for the caller's office. */
 export async function listQuestionTasks(ctx: Context): Promise<Task[]> {

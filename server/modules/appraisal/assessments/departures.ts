@@ -1,7 +1,6 @@
 /** Takes departed members out of the expert register and of appraisals that are still to come. */
 import { isOnRoster } from '#modules/directory/members'
-import { createDeparturesProjection } from '#modules/directory/organisations'
-import { type Context, type Scope, sql } from '#platform'
+import { type Context, type Scope, sql, type PersonReference, personReference } from '#platform'
 
 /** Maps member IDs to names, for the members in the scope who are still on a roster. */
 export async function findCurrentMemberNames(ctx: Context, ids: readonly string[], scope: Scope = ctx.scope): Promise<Map<string, string>> {
@@ -11,18 +10,22 @@ export async function findCurrentMemberNames(ctx: Context, ids: readonly string[
 }
 
 /** A secretary who has reported at the meeting stays on record, and so does a voter who has taken a ballot. */
-export const departuresProjection = createDeparturesProjection('assessments', async (ctx, departures) => {
-  const ownRoster = sql`select from members.member m where m.id = d.member_id and ${isOnRoster}`
-  await ctx.query(sql`
+export const appraisedMemberReference: PersonReference = personReference({
+  on: 'left',
+  policy: 'end',
+  run: async (ctx, { rows: departures }) => {
+    const ownRoster = sql`select from members.member m where m.id = d.member_id and ${isOnRoster}`
+    await ctx.query(sql`
     update registers.entry e set until_on = platform.today() - 1 from ${departures} d
     where e.register = 'experts' and e.latest and not e.gone and e.answers #>> '{member,memberId}' = d.member_id::text
       and coalesce(e.until_on >= platform.today(), true) and not exists (${ownRoster})`)
-  for (const [table, isPending] of [
-    [sql`assessments.secretary`, sql`a.state = 'BEFORE'`],
-    [sql`assessments.voter`, sql`(a.state = 'BEFORE' or (a.state = 'DURING' and c.box_id is null))`],
-  ])
-    await ctx.query(sql`
+    for (const [table, isPending] of [
+      [sql`assessments.secretary`, sql`a.state = 'BEFORE'`],
+      [sql`assessments.voter`, sql`(a.state = 'BEFORE' or (a.state = 'DURING' and c.box_id is null))`],
+    ])
+      await ctx.query(sql`
       delete from ${table} c using ${departures} d, organisations.organisation o, assessments.appraisal a
       where c.member_id = d.member_id and o.id = d.organisation_id and a.county = c.county and a.assessment_id = c.assessment_id and ${isPending}
         and not exists (${ownRoster} and (starts_with(m.path, c.path) or not starts_with(o.path, c.path)))`)
+  },
 })

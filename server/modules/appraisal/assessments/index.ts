@@ -15,7 +15,6 @@ import { panelTasks } from './panels/tasks.ts'
 import { resultRoutes } from './results/routes.ts'
 import { resultTasks } from './results/tasks.ts'
 import { schemeTasks } from './scheme/comments.ts'
-import { departuresProjection } from './departures.ts'
 import { routes } from './routes.ts'
 import { schemeRoutes } from './scheme/routes.ts'
 import { sessionRoomKind } from './sessions/room.ts'
@@ -43,7 +42,7 @@ export const assessments: Module = {
     caseStepsHook.implement('assessment-mending', assessmentRectificationHooks),
   ],
   jobs: () => [sessionReminderJob],
-  projections: [memberNamesProjection, departuresProjection],
+  projections: [memberNamesProjection],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedTour: lazySeed(async () => (await import('./demo/history.ts')).seedTour),
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),

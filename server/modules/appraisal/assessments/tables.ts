@@ -3,7 +3,8 @@ import { assessmentStates, bands, sessionStates } from '#contract/appraisal/asse
 import { appealStates, mendingStates } from '#contract/appraisal/results'
 import { sessionSteps } from '#contract/appraisal/sessions'
 import { conflictGrounds, expertStates } from '#contract/appraisal/panels'
-import { type TableDefinition, nodeHistory } from '#platform'
+import { type TableDefinition, nodeHistory, personHistory, postHolder, personHandledBy, areaHistory } from '#platform'
+import { appraisedMemberReference } from './departures.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -17,9 +18,24 @@ export const tables: TableDefinition[] = [
     open: 'no persons; read by the units below',
     references: { organisation_id: nodeHistory },
   },
-  { table: 'assessments.session', ...byCounty, values: { state: sessionStates }, references: { unit_id: nodeHistory } },
-  { table: 'assessments.expert', ...byCounty, values: { state: expertStates } },
-  { table: 'assessments.conflict', ...byCounty, values: { ground: conflictGrounds }, references: { unit_id: nodeHistory } },
+  {
+    table: 'assessments.session',
+    ...byCounty,
+    values: { state: sessionStates },
+    references: { unit_id: nodeHistory, leader_id: postHolder, area_code: areaHistory },
+  },
+  {
+    table: 'assessments.expert',
+    ...byCounty,
+    values: { state: expertStates },
+    references: { account_id: postHolder, member_id: postHolder },
+  },
+  {
+    table: 'assessments.conflict',
+    ...byCounty,
+    values: { ground: conflictGrounds },
+    references: { unit_id: nodeHistory, account_id: personHistory },
+  },
   {
     table: 'assessments.draw',
     ...byCounty,
@@ -28,19 +44,28 @@ export const tables: TableDefinition[] = [
   },
   { table: 'assessments.vacancy', ...byCounty },
   { table: 'assessments.plan', ...byCounty, open: 'no persons', references: { placed: nodeHistory } },
-  { table: 'assessments.edition', ...byCounty },
+  { table: 'assessments.edition', ...byCounty, references: { account_id: personHistory } },
   { table: 'assessments.comment', ...byCounty },
-  { table: 'assessments.seat', ...byCounty },
-  { table: 'assessments.score', ...byCounty },
+  { table: 'assessments.seat', ...byCounty, references: { account_id: postHolder } },
+  { table: 'assessments.score', ...byCounty, references: { account_id: personHistory } },
   { table: 'assessments.step', ...byCounty, values: { kind: sessionSteps } },
-  { table: 'assessments.opening', ...byCounty },
-  { table: 'assessments.pad', ...byCounty },
-  { table: 'assessments.note', ...byCounty },
+  { table: 'assessments.opening', ...byCounty, references: { account_id: personHistory } },
+  { table: 'assessments.pad', ...byCounty, references: { account_id: postHolder } },
+  { table: 'assessments.note', ...byCounty, references: { account_id: personHistory } },
   { table: 'assessments.appraisal', ...byCounty, values: { state: appraisalStates }, open: 'no persons' },
-  { table: 'assessments.secretary', ...byCounty, values: { band: bands } },
-  { table: 'assessments.voter', ...byCounty },
-  { table: 'assessments.finding', ...byCounty },
-  { table: 'assessments.result', ...byCounty },
+  {
+    table: 'assessments.secretary',
+    ...byCounty,
+    values: { band: bands },
+    references: { member_id: appraisedMemberReference, area_code: areaHistory },
+  },
+  {
+    table: 'assessments.voter',
+    ...byCounty,
+    references: { member_id: personHandledBy('the rule for assessments.secretary also removes voters') },
+  },
+  { table: 'assessments.finding', ...byCounty, references: { account_id: personHistory } },
+  { table: 'assessments.result', ...byCounty, references: { account_id: personHistory } },
   { table: 'assessments.acceptance', ...byCounty },
   { table: 'assessments.appeal', ...byCounty, values: { state: appealStates } },
   { table: 'assessments.mending', ...byCounty, values: { state: mendingStates } },

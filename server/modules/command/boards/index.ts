@@ -1,7 +1,7 @@
 /** Boards 大屏看板: the boards of the big screen, and the walls that show them without a session. */
 import { boardKeys } from '#contract/command/boards'
 import { incidentCountsHook } from '#modules/portal/overview'
-import { lazySeed, type Module, nodeHistory } from '#platform'
+import { lazySeed, type Module, nodeHistory, areaSetting } from '#platform'
 import { countIncidents } from './incidentCounts.ts'
 import { routes } from './routes.ts'
 
@@ -14,7 +14,7 @@ export const boards: Module = {
       placement: 'local',
       values: { board: boardKeys },
       open: 'no persons; read by the poller without a post',
-      references: { unit_id: nodeHistory },
+      references: { unit_id: nodeHistory, area_code: areaSetting },
     },
   ],
   handlers: routes,

@@ -1,5 +1,6 @@
 /** Moves the open work of an agency that has been closed. */
-import { type Context, type Services, sql, type TableRow } from '#platform'
+import { type Context, type Services, sql, type TableRow, addJob, nodeReference, type Reference } from '#platform'
+import { activeAssignmentStates } from '#contract/command/incidentTerms'
 import { isActive, listAssignments, release, syncWithAssignments } from './assignment.ts'
 import { addEntry, addReaders, changeIncident, lockCurrent, lockIncident, type StoredIncident } from './incident.ts'
 import { pageAddressee } from './instructions.ts'
@@ -53,3 +54,37 @@ export async function passInstructionOn(ctx: Context, services: Services, id: st
   if (stored.targetKind === 'INCIDENT') await addReaders(ctx, await lockCurrent(ctx, stored.targetId), [stored.unitId])
   await pageAddressee(ctx, services, stored)
 }
+
+/** The timers do the work, because it pages the units. They also find what a request wrote during the closure. */
+const passedOn = {
+  on: ['closed'],
+  policy: 'follow',
+  run: (ctx: Context) => addJob(ctx, 'incidents.timers', {}, { key: 'incidents.timers' }),
+} as const
+
+export const deskReference: Reference = nodeReference({
+  ...passedOn,
+  isLive: () => sql`t.closed_at is null and t.case_id is null`,
+  describe: (count) => ({
+    zh: `${count}起在办事件改由最近的值班单位指挥。`,
+    en: `Open incidents (${count}) go to the nearest staffed duty office.`,
+  }),
+})
+
+export const assignedUnitReference: Reference = nodeReference({
+  ...passedOn,
+  policy: 'end',
+  isLive: () => sql`t.state = any(${activeAssignmentStates}::text[])`,
+  describe: (count) => ({
+    zh: `${count}项处置任务退回指挥单位另行指派。`,
+    en: `Assignments (${count}) go back to the commanding office.`,
+  }),
+})
+
+export const instructedUnitReference: Reference = nodeReference({
+  ...passedOn,
+  isLive: () => sql`t.state = 'OPEN'`,
+  what: { zh: '项待反馈的督办', en: 'instructions that await a reply' },
+})
+
+export const instructingUnitReference: Reference = nodeReference({ ...passedOn, isLive: () => sql`t.state = 'OPEN'` })

@@ -1,6 +1,6 @@
 /** Jurisdictions 辖区: the area that a post oversees in the command centre, and its emergency mode. */
 import * as contract from '#contract/command/jurisdictions'
-import { done, handle, type Module } from '#platform'
+import { done, handle, type Module, personHistory, areaSetting } from '#platform'
 import { findJurisdiction } from './jurisdiction.ts'
 import { confirmationTasks, confirmEmergency, endEmergency, getEmergency, requestEmergency } from './switchMode.ts'
 
@@ -11,8 +11,18 @@ export { dutyOfficeOf, findJurisdiction, getAreaTrail, getJurisdiction, isWithin
 export const jurisdictions: Module = {
   name: 'jurisdictions',
   tables: [
-    { table: 'jurisdictions.emergency', placement: 'local', open: 'names only the two officers; read by the areas below' },
-    { table: 'jurisdictions.emergency_request', placement: 'local', open: 'names only the requester; read by area' },
+    {
+      table: 'jurisdictions.emergency',
+      placement: 'local',
+      open: 'names only the two officers; read by the areas below',
+      references: { area_code: areaSetting },
+    },
+    {
+      table: 'jurisdictions.emergency_request',
+      placement: 'local',
+      open: 'names only the requester; read by area',
+      references: { account_id: personHistory, area_code: areaSetting },
+    },
   ],
   handlers: () => [
     handle(contract.getJurisdiction, async (ctx) => ({ area: (await findJurisdiction(ctx)) ?? null })),

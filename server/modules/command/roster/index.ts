@@ -2,7 +2,7 @@
 import * as contract from '#contract/command/roster'
 import { caseStepsHook } from '#modules/core/cases'
 import { registerToKeep, removeEntry, versionsWrittenHook } from '#modules/directory/registers'
-import { done, handle, type Module } from '#platform'
+import { done, handle, type Module, postHolder } from '#platform'
 import { followChangesJob, queueShiftChanges } from './changes.ts'
 import { extendDemoRosters, seed, seedHistory } from './demo/seed.ts'
 import { gapTasks } from './gaps.ts'
@@ -22,6 +22,7 @@ export const roster: Module = {
       placement: 'local',
       values: { duty: ['who', 'deputy', 'leader'] },
       open: 'work details only; dispatch reads the shifts of other units',
+      references: { account_id: postHolder },
     },
   ],
   handlers: (services) => [

@@ -2,7 +2,7 @@
 import { incidentLevels } from '#contract/command/alarms'
 import * as contract from '#contract/command/warnings'
 import { actionTargetsHook } from '#modules/command/incidents'
-import { lazySeed, done, handle, type Module, nodeHistory, nodeReference, sql } from '#platform'
+import { lazySeed, done, handle, type Module, nodeHistory, nodeReference, sql, areaSetting, areaHistory } from '#platform'
 import { evaluateJob } from './evaluate.ts'
 import { findWarningTarget, listWarnings, warningTasks } from './read.ts'
 import { deleteRule, listRules, previewRule, putRule } from './rules.ts'
@@ -27,6 +27,7 @@ export const warnings: Module = {
           set: sql`version = version + 1`,
           what: { zh: '条预警规则', en: 'warning rules' },
         }),
+        area_code: areaSetting,
       },
     },
     {
@@ -34,7 +35,7 @@ export const warnings: Module = {
       placement: 'local',
       values: { ...values, end_reason: contract.warningEndReasons },
       open,
-      references: { unit_id: nodeHistory },
+      references: { unit_id: nodeHistory, area_code: areaHistory },
     },
   ],
   handlers: () => [

@@ -16,7 +16,7 @@ import { infoObjectionHooks, infoRequestHooks } from './reporting/requests.ts'
 import { routes } from './routes.ts'
 import { caseRemindersJob } from './workflow/reminders.ts'
 import { moveStrandedJob, staffingTasks } from './workflow/standIns.ts'
-import { applyDepartureJob, departuresProjection, findDeparturesJob } from './workflow/departures.ts'
+import { applyDepartureJob, findDeparturesJob } from './workflow/departures.ts'
 import { volunteerHoursHooks } from './volunteerHours.ts'
 import { endedEntriesProjection, endedEntryJob } from './warnings.ts'
 import { caseStaffing } from './workflow/staffing.ts'
@@ -85,6 +85,7 @@ export {
   resolveOffices,
   type CaseDetail,
 } from './caseDetail.ts'
+export { describeDeath, isForDeceasedSql } from './workflow/deaths.ts'
 export { handOverCase } from './workflow/mergers.ts'
 export { listRemainingSteps } from './workflow/remainingSteps.ts'
 
@@ -92,7 +93,7 @@ export const cases: Module = {
   name: 'cases',
   tables,
   handlers: routes,
-  projections: [memberNamesProjection, caseNotificationsProjection, relatedCasesProjection, departuresProjection, endedEntriesProjection],
+  projections: [memberNamesProjection, caseNotificationsProjection, relatedCasesProjection, endedEntriesProjection],
   tasks: async (ctx, keys) => [...(await listCaseTasks(ctx, keys)), ...(await staffingTasks(ctx))],
   hooks: [
     staffedWorkflowsHook.implement(caseStaffing.source, caseStaffing),

@@ -1,6 +1,17 @@
-import { type TableDefinition, nodeHandledBy, nodeHistory, nodePath } from '#platform'
+import {
+  type TableDefinition,
+  nodeHandledBy,
+  nodeHistory,
+  nodePath,
+  personHistory,
+  postHolder,
+  personHandledBy,
+  areaHistory,
+} from '#platform'
 import { readCaseFiles } from './storage/fileHolds.ts'
 import { officeReference } from './workflow/mergers.ts'
+import { applicantReference } from './workflow/deaths.ts'
+import { namedMemberReference } from './workflow/departures.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -17,6 +28,8 @@ export const tables: TableDefinition[] = [
       received_by: nodeHandledBy('an open case moves with its turns'),
       about_id: nodeHistory,
       shown_below: nodePath,
+      applicant_id: applicantReference,
+      area_code: areaHistory,
     },
   },
   {
@@ -24,14 +37,19 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'offices and dates; read by the row-level security policies of the other tables',
-    references: { node_id: officeReference, stands_in_for: nodeHistory },
+    references: {
+      node_id: officeReference,
+      stands_in_for: nodeHistory,
+      person_id: personHandledBy('the rules for cases.case find the case through it'),
+      hands: personHistory,
+    },
   },
   {
     table: 'cases.lease',
     placement: 'distributed',
     by: 'county',
     open: 'ranges of numbers, and the offices that hold them',
-    references: { node_id: nodeHistory },
+    references: { node_id: nodeHistory, account_id: postHolder },
   },
   {
     table: 'cases.slip',
@@ -42,7 +60,7 @@ export const tables: TableDefinition[] = [
     references: { node_id: nodeHistory },
   },
   { table: 'cases.calendar', placement: 'local', open: 'no persons' },
-  { table: 'cases.entry', placement: 'distributed', by: 'county', references: { node_id: nodeHistory } },
+  { table: 'cases.entry', placement: 'distributed', by: 'county', references: { node_id: nodeHistory, account_id: personHistory } },
   { table: 'cases.packed', placement: 'distributed', by: 'county' },
   {
     table: 'cases.concerned',
@@ -52,5 +70,6 @@ export const tables: TableDefinition[] = [
       { column: 'identity_sealed', hash: { column: 'identity_hash', kind: 'identity' } },
       { column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } },
     ],
+    references: { member_id: namedMemberReference, identity_hash: personHandledBy('the rules for cases.case find the case through it') },
   },
 ]

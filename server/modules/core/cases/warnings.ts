@@ -5,6 +5,7 @@ import { getChosenRecords } from '#procedures'
 import { bookings, listBookingWarnings } from './bookings.ts'
 import { type CaseDetail, getProcedureDefinition, readCaseDetail } from './caseDetail.ts'
 import { findStepHooks } from './workflow/stepHooks.ts'
+import { listDeathWarnings } from './workflow/deaths.ts'
 
 /** A comment or objection is still answered after the case that it is about was cancelled, but the office must know. */
 async function listCancelledCaseWarnings(ctx: Context, { defined: { forms, opens }, life }: CaseDetail): Promise<LocalizedText[]> {
@@ -32,6 +33,7 @@ export async function listCaseWarnings(ctx: Context, detail: CaseDetail, isAppli
   const warnings = await Promise.all([
     listBookingWarnings(ctx, detail),
     isApplicant ? [] : listCancelledCaseWarnings(ctx, detail),
+    isApplicant ? [] : listDeathWarnings(ctx, detail),
     findStepHooks(ctx, detail.procedure)?.warnings?.(ctx, detail, isApplicant) ?? [],
   ])
   return [...new Map(warnings.flat().map((warning) => [warning.zh, warning])).values()]

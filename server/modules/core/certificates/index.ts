@@ -3,10 +3,17 @@ import type { Module } from '#platform'
 import { revocationProjection } from './reissueAndRevoke.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
+import { holderReference } from './deaths.ts'
 
 export { findCertificate, currentCertificateState } from './certificate.ts'
 export { reissueEdition } from './reissueAndRevoke.ts'
 export { type SignedCertificate, signCaseCertificate } from './signing.ts'
 
-export const certificates: Module = { name: 'certificates', tables, handlers: routes, projections: [revocationProjection] }
+export const certificates: Module = {
+  name: 'certificates',
+  tables,
+  references: [{ table: 'cases.case', references: { applicant_id: holderReference } }],
+  handlers: routes,
+  projections: [revocationProjection],
+}
 export * from './deprecated.ts'

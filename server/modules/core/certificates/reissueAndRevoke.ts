@@ -1,4 +1,5 @@
 /** Reissues (补发) and revokes (撤销) certificates. Both end the current edition. */
+import { randomUUID } from 'node:crypto'
 import { applyAutomaticStep, assertNotOwnCase, encryptAnswers } from '#modules/core/cases'
 import { domainError, type Context, DomainError, notify, type Projection, type LocalizedText, type Services, sql } from '#platform'
 import { findProcedure } from '#procedures/definitions'
@@ -71,6 +72,20 @@ export async function revokeCertificate(ctx: Context, keys: Services, certificat
   })
 }
 
+/** Cancels (注销) a valid certificate whose holder has died, and tells a relative who had applied for it. The case must be locked. */
+export async function cancelAfterDeath(ctx: Context, keys: Services, certificate: Certificate): Promise<void> {
+  const request = { actId: randomUUID(), reason: '持证人已去世，证照注销。' }
+  await endEdition(ctx, certificate, request, 'TAKEN_BACK')
+  await applyAutomaticStep(ctx, keys, certificate.whole, 'takeBack')
+  await notifyHolder(ctx, certificate, request, {
+    title: { zh: '已注销', en: 'cancelled' },
+    body: {
+      zh: '持证人已登记去世。如有误，请联系发证单位。',
+      en: 'Its holder is on record as deceased. If that is wrong, contact the issuing office.',
+    },
+  })
+}
+
 /**
  * Checks whether this request was already applied.
  * @throws DomainError ID_TAKEN if a different request used the id
@@ -109,7 +124,7 @@ async function notifyHolder(
 ): Promise<void> {
   const accounts = await ctx.query(sql<{ id: string }>`
     select id from platform.account where (person_id = ${whole.applicantId} or subject_id = ${findHoldingMemberId(whole) ?? null})
-      and closed_at is null and id <> ${ctx.account.id}`)
+      and closed_at is null and id is distinct from ${ctx.caller.account?.id ?? null}`)
   await notify(
     ctx,
     accounts.map(({ id }) => ({

@@ -3,7 +3,7 @@
  * other modules' streams. See README.md.
  */
 import { findings } from '#contract/core/exchange'
-import { type Module, nodeDerived, nodeHistory } from '#platform'
+import { type Module, nodeDerived, nodeHistory, personHistory } from '#platform'
 import { applyItemsJob } from './inbound.ts'
 import { watchFoldersJob } from './folders.ts'
 import { noticeStream, noticePublicationStream } from './notice.ts'
@@ -22,14 +22,20 @@ export { isPaired, sendToOtherZone, sizeLimitBytes, type Stream, streamsHook } f
 export const exchange: Module = {
   name: 'exchange',
   tables: [
-    { table: 'exchange.link', placement: 'local', open: 'public keys and stamps' },
+    { table: 'exchange.link', placement: 'local', open: 'public keys and stamps', references: { offered_by: personHistory } },
     {
       table: 'exchange.outgoing',
       placement: 'local',
       open: 'encrypted; written in the transaction of any caller',
       sealed: [{ column: 'value_sealed' }],
     },
-    { table: 'exchange.package', placement: 'local', open: 'encrypted; covers all counties', sealed: [{ column: 'letter_sealed' }] },
+    {
+      table: 'exchange.package',
+      placement: 'local',
+      open: 'encrypted; covers all counties',
+      sealed: [{ column: 'letter_sealed' }],
+      references: { made_by: personHistory },
+    },
     { table: 'exchange.held', placement: 'local', open: 'no persons' },
     { table: 'exchange.incoming', placement: 'local', open: 'encrypted; covers all counties', sealed: [{ column: 'value_sealed' }] },
     { table: 'exchange.journal', placement: 'local', open: 'no persons', values: { code: findings } },

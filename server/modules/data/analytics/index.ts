@@ -1,6 +1,6 @@
 /** The big-data centre 大数据中心: answers questions from the facts that the modules declare, and shares the answers. */
 import { analysisAudiences, pinTargets } from '#contract/data/analytics'
-import { lazySeed, type Module, nodeDerived, nodeHistory, nodeReference, sql } from '#platform'
+import { lazySeed, type Module, nodeDerived, nodeHistory, nodeReference, sql, postHolder } from '#platform'
 import { routes } from './routes.ts'
 import { changesProjection } from './store/changes.ts'
 import { jobs } from './store/refresh.ts'
@@ -31,7 +31,7 @@ export const analytics: Module = {
       placement: 'local',
       values: { audience: analysisAudiences },
       open: 'no persons except the author; read by lower units and the public',
-      references: { node_id: nodeHistory },
+      references: { node_id: nodeHistory, account_id: postHolder },
     },
     {
       table: 'analytics.pin',

@@ -1,6 +1,7 @@
 /** The rectangle around the served area. No boundary data is shipped, because a published map needs an approval number 审图号. */
-import type { Bounds } from '#contract/directory/directory'
-import { type Context, type Node, sql, validationError } from '#platform'
+import type { Bounds, putServedBounds } from '#contract/directory/directory'
+import { type Context, type Node, sql, validationError, assertUnchanged, versionOf } from '#platform'
+import type { BodyOf } from '#contract/operation'
 import { getServedArea } from './servedArea.ts'
 
 type BoundingBox = readonly [west: number, east: number, south: number, north: number]
@@ -57,8 +58,15 @@ export async function getBounds(ctx: Context, areaCode: string): Promise<Bounds>
   return entered ?? { west, east, south, north }
 }
 
-/** @param top the top organisation @throws DomainError INVALID for an empty rectangle */
-export async function putBounds(ctx: Context, top: Node, { west, east, south, north }: Bounds): Promise<void> {
+/** Returns the bounding box with the version that `putBounds` checks. */
+export async function readBounds(ctx: Context, areaCode: string): Promise<{ bounds: Bounds; boundsVersion: number }> {
+  const bounds = await getBounds(ctx, areaCode)
+  return { bounds, boundsVersion: versionOf(bounds) }
+}
+
+/** @param top the top organisation @throws DomainError INVALID for an empty rectangle, STALE_VERSION */
+export async function putBounds(ctx: Context, top: Node, { version, ...bounds }: BodyOf<typeof putServedBounds>): Promise<void> {
+  const { west, east, south, north } = bounds
   if (east <= west)
     throw validationError('INVALID', 'body.east', '东界经度须大于西界经度。', 'The eastern longitude must be above the western.')
   if (north <= south)
@@ -73,6 +81,7 @@ export async function putBounds(ctx: Context, top: Node, { west, east, south, no
       '该范围不在本省境内，请核对经纬度。',
       'This rectangle is outside the province. Check the coordinates.',
     )
+  await assertUnchanged(ctx, { key: `bounds ${code}`, version, read: () => getBounds(ctx, code), next: bounds })
   await ctx.query(sql`
     insert into agencies.served_bounds (area_code, west, east, south, north) values (${code}, ${west}, ${east}, ${south}, ${north})
     on conflict (area_code) do update set west = excluded.west, east = excluded.east, south = excluded.south, north = excluded.north`)

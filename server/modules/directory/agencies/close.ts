@@ -15,11 +15,22 @@ import {
   sql,
   notifyAll,
   validationError,
+  defineSingleHook,
+  type LocalizedText,
 } from '#platform'
 import { dayOf } from '#rules'
+import type { OpenWork } from '#modules/directory/organisations'
 import { agencyId } from './seed.ts'
+import { joinSentences } from './areaChanges/plan.ts'
 
 type Input = BodyOf<typeof contract.closeAgency>
+
+/** Describes what the declared references do when this agency closes. */
+export const closingWorkHook = defineSingleHook<(ctx: Context, agencyId: string) => Promise<OpenWork>>('agencies.closingWork')
+
+/** Lists what closing an agency does to its records, as far as the caller may see them. */
+export const listClosingEffects = async (ctx: Context, id: string): Promise<LocalizedText[]> =>
+  (await ctx.hooks.find(closingWorkHook)?.(ctx, id))?.effects ?? []
 
 /** The ID of the county's discipline office. No other agency may read its complaints, and it cannot be a successor. */
 const disciplineOfficeId = ({ county }: Node) => agencyId(`${county}000000`, 'DISCIPLINE')
@@ -69,6 +80,7 @@ export async function closeAgency(ctx: Context, services: Services, node: Node, 
       zh: `撤销${name}，由${successor.name}承接；相关岗位和对接密钥同时失效，不可恢复。依据：${input.source}`,
       en: `Permanently close ${name} and revoke its roles and keys. ${successor.name} takes over. ${input.source}`,
     },
+    beside: joinSentences(await listClosingEffects(ctx, id)),
     asked: { params: { agencyId: id }, body: input },
   })
   await handOverAgency(ctx, services, node, successor, { source: input.source })

@@ -24,6 +24,7 @@ export { findAgency, getAgencyAreaCode, listResponsibleAgencies, type Office, of
 export { assertServed, findCatalogueOffice, findServedArea, findTopArea } from './servedArea.ts'
 export { findStandIn, isStaffed, receiverOf, staffOf } from './staffing.ts'
 export { isOpenStation, stationDefinition } from './stations.ts'
+export { closingWorkHook } from './close.ts'
 export { areaWorkHook } from './areaChanges/plan.ts'
 export { openAreaOffices, renameAgencies, withdrawArea } from './editAreas.ts'
 export { getBounds, getMapBounds } from './bounds.ts'

@@ -30,16 +30,15 @@ export const successorOf = async (
       select s.id, s.name, s.path from agencies.agency g join agencies.agency s on s.id = g.successor_id where g.id = ${place.id}`)
     : undefined) ?? place
 
-/** SQL: an array of the given ID and the IDs of the closed agencies that it succeeds. */
-export const withPredecessorIds = (id: string) =>
-  sql<string[]>`(${id}::uuid || array(select g.id from agencies.agency g where g.successor_id = ${id}))`
-
 /** SQL: an array of the selected offices and of all that were merged into them. */
 export const withPredecessors = (selectIds: RawBuilder<unknown>): RawBuilder<string[]> => sql`array(
   with recursive office(id) as (${selectIds} union select earlier.id from office, lateral (
     select organisation_id as id from organisations.change where other_id = office.id and kind = 'MERGE'
     union all select id from agencies.agency where successor_id = office.id) earlier)
   select id from office)`
+
+/** SQL: an array of one office and of all that were merged into it. */
+export const withPredecessorIds = (id: string): RawBuilder<string[]> => withPredecessors(sql`select ${id}::uuid`)
 
 /** Returns the path that covers a node's audience. A department addresses all offices and stations below its government. */
 export const audiencePathOf = (path: string): string => path.replace(/(?<=\/)d\d{1,6}\/$/, '')

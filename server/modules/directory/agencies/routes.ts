@@ -3,8 +3,8 @@ import * as directory from '#contract/directory/directory'
 import { assertTopOrganisation } from '#modules/directory/organisations'
 import { type Context, DomainError, done, handle, type RouteHandler, type Node, type Services, sql, validationError } from '#platform'
 import { previewAreaChange, putAreaChange } from './areaChanges/change.ts'
-import { getBounds, putBounds } from './bounds.ts'
-import { closeAgency } from './close.ts'
+import { putBounds, readBounds } from './bounds.ts'
+import { closeAgency, listClosingEffects } from './close.ts'
 import { putArea } from './editAreas.ts'
 import { getAgencySummary, getAgencyDetail, listResponsibleAgencies } from './read.ts'
 import { assignMatter, putAgency } from './save.ts'
@@ -34,11 +34,12 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listAnswering, async (ctx, { query }) => ({ items: await listResponsibleAgencies(ctx, query.area, query.matter) })),
   handle(contract.getAgency, (ctx, { params }) => getAgencyDetail(ctx, params.agencyId)),
   handle(contract.putCharge, (ctx, { node, params, body }) => setResponsibleAgency(ctx, node, params.matter, body.answeredBy)),
+  handle(contract.previewClosing, async (ctx, { node }) => ({ effects: await listClosingEffects(ctx, node.id) })),
   handle(contract.closeAgency, (ctx, { node, body }) => done(closeAgency(ctx, services, node, body))),
   handle(directory.getServedArea, async (ctx) => {
     const area = await findServedArea(ctx)
     return {
-      area: area === undefined ? null : { ...area, bounds: await getBounds(ctx, area.code) },
+      area: area === undefined ? null : { ...area, ...(await readBounds(ctx, area.code)) },
       catalogueKeeperId: (await findCatalogueOffice(ctx))?.id ?? null,
     }
   }),

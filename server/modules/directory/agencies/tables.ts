@@ -1,5 +1,5 @@
 import { agencyKinds } from '#contract/roles'
-import { type TableDefinition, nodeHandledBy, pastPath } from '#platform'
+import { type TableDefinition, nodeHandledBy, pastPath, areaHandledBy, areaSetting } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -14,8 +14,14 @@ export const tables: TableDefinition[] = [
       parent_id: nodeHandledBy('the change itself'),
       successor_id: nodeHandledBy('the change itself'),
       path: pastPath('agencies never move'),
+      area_code: areaHandledBy('a retirement closes the agency'),
     },
   },
-  { table: 'agencies.served_bounds', placement: 'reference', open: 'no persons' },
-  { table: 'agencies.charge', placement: 'reference', open: 'no persons', references: { agency_id: nodeHandledBy('the change itself') } },
+  { table: 'agencies.served_bounds', placement: 'reference', open: 'no persons', references: { area_code: areaSetting } },
+  {
+    table: 'agencies.charge',
+    placement: 'reference',
+    open: 'no persons',
+    references: { agency_id: nodeHandledBy('the change itself'), area_code: areaSetting },
+  },
 ]

@@ -1,6 +1,7 @@
 /** Cascades: carries the moves, mergers and ends of organisations and agencies to the records that point at them. */
 import { openWorkHook } from '#modules/directory/organisations'
 import { type Module, nodeHandledBy, pastPath } from '#platform'
+import { closingWorkHook } from '#modules/directory/agencies'
 import { applyAgainJob, changesProjection } from './changes.ts'
 import { describeReferences } from './preview.ts'
 
@@ -14,7 +15,10 @@ export const cascades: Module = {
       references: { node_id: nodeHandledBy('names the change itself'), old_path: pastPath('names the change itself') },
     },
   ],
-  hooks: [openWorkHook.implement('cascades', describeReferences)],
+  hooks: [
+    openWorkHook.implement('cascades', (ctx, { id }, isMerged) => describeReferences(ctx, id, isMerged ? 'merged' : 'dissolved')),
+    closingWorkHook.implement((ctx, id) => describeReferences(ctx, id, 'closed')),
+  ],
   projections: [changesProjection],
   jobs: () => [applyAgainJob],
 }

@@ -1,6 +1,7 @@
-/** Describes what the declared references will do when an organisation ends. It counts with the conditions that the runner applies. */
-import { findNode, type OpenWork } from '#modules/directory/organisations'
+/** Describes what the declared references will do when an organisation or agency ends. It counts with the conditions that the runner applies. */
+import type { OpenWork } from '#modules/directory/organisations'
 import { type Context, countAffected, listRules, type LocalizedText } from '#platform'
+import { findPlaces } from '#modules/directory/agencies'
 
 interface Counted {
   count: number
@@ -18,12 +19,13 @@ function toSentence(items: readonly Counted[], outcome: LocalizedText): Localize
 const outcomes = {
   merged: { zh: '将转至并入的党组织', en: 'These go to the organisation that takes over' },
   dissolved: { zh: '将移交上级', en: 'These go to the parent organisation' },
+  closed: { zh: '将转至接办机构', en: 'These go to the successor' },
   ended: { zh: '将终止', en: 'These end' },
 }
 
-/** Lists the effects of a merger or dissolution on the records of all modules, and the records that block it. */
-export async function describeReferences(ctx: Context, { id }: { id: string }, isMerged: boolean): Promise<OpenWork> {
-  const [from, kind] = [await findNode(ctx, id), isMerged ? 'merged' : 'dissolved'] as const
+/** Lists the effects of a node's end on the records of all modules, and the records that block it. */
+export async function describeReferences(ctx: Context, id: string, kind: 'merged' | 'dissolved' | 'closed'): Promise<OpenWork> {
+  const [from] = await findPlaces(ctx, [id])
   const work: OpenWork = { effects: [], blockers: [] }
   if (from === undefined) return work
   const [passed, ended]: [Counted[], Counted[]] = [[], []]

@@ -17,6 +17,7 @@ import {
   syncMembershipPosts,
 } from './membership.ts'
 import { recountBranch } from './tallies.ts'
+import { recordMemberDeath, withdrawMemberDeath } from './deaths.ts'
 
 type Kind = (typeof memberChanges)[number]
 
@@ -90,6 +91,7 @@ async function saveStatus(ctx: Context, { county, id: nodeId, path }: Node, memb
       contact = ${m.contact}, lost_contact_since = ${m.lostContactSince}, mobility = ${m.mobility},
       flow_destination = case when ${m.mobility === 'RESIDENT'} then '' else flow_destination end, content_hash = ''::bytea, version = version + 1
     where county = ${county} and id = ${memberId}`)
+  if (hasActiveRecord(m) || isSuspended(m)) await withdrawMemberDeath(ctx, memberId)
   await recountBranch(ctx, county, nodeId, path)
   ctx.emit({ type: 'members.member.changed', county, nodeId, path, subjectId: memberId })
 }
@@ -129,6 +131,7 @@ export async function applyStatusChange(
   if (gain !== 0) await syncMembershipPosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
   for (const post of keptPosts) await keepUntilSuccessor(ctx, services, post)
   await recordMemberChange(ctx, { county, memberId, organisationId: branch.id, on: day, kind, gain, paper })
+  if (kind === 'DIED') await recordMemberDeath(ctx, county, memberId)
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }
 

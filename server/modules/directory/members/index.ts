@@ -1,6 +1,7 @@
 /** Members, their branches and their rights. */
 import { ineligibleHoldersHook, memberCountsHook, memberNamesHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
+import { memberIdsHook } from '#modules/directory/persons'
 import { postReference } from './references.ts'
 import { seatNamesProjection } from './nameCopies.ts'
 import { namesOf } from './read.ts'
@@ -11,6 +12,8 @@ import { tables } from './tables.ts'
 import { changesSubject } from './changesSubject.ts'
 import { membersSubject } from './subject.ts'
 import { qualityRules } from './quality.ts'
+import { deathsBackfill, listMemberIdsByIdentity } from './deaths.ts'
+import { departuresProjection } from './departures.ts'
 
 export { type DemoSite, featuredCommitteeIds, listDemoSites } from './demo/branches.ts'
 export { fakeIdentityNumber } from './demo/people.ts'
@@ -75,11 +78,13 @@ export const members: Module = {
   hooks: [
     memberCountsHook.implement(memberCounts),
     memberNamesHook.implement(namesOf),
+    memberIdsHook.implement(listMemberIdsByIdentity),
     ineligibleHoldersHook.implement(listIneligibleHolders),
   ],
   measures,
   references: [{ table: 'platform.post', references: { node_id: postReference } }],
-  projections: [missingSecretaryProjection, seatNamesProjection],
+  projections: [missingSecretaryProjection, seatNamesProjection, departuresProjection],
+  backfills: [deathsBackfill],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seed),
 }

@@ -1,6 +1,7 @@
 import { memberChanges, contacts, genders, memberships, mobilities, stages } from '#contract/directory/members'
-import { type TableDefinition, nodeDerived, nodeHistory } from '#platform'
+import { type TableDefinition, nodeDerived, nodeHistory, personHandledBy, personHistory } from '#platform'
 import { branchReference, groupReference } from './references.ts'
+import { identityNumberReference } from './deaths.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -16,7 +17,12 @@ export const tables: TableDefinition[] = [
       { column: 'former_sealed' },
       { column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } },
     ],
-    references: { organisation_id: branchReference, group_id: groupReference },
+    references: {
+      organisation_id: branchReference,
+      group_id: groupReference,
+      phone_by: personHistory,
+      identity_hash: identityNumberReference,
+    },
   },
   {
     table: 'members.affiliation',
@@ -24,16 +30,16 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'ids only, read together with members.member',
-    references: { organisation_id: nodeHistory, group_id: nodeHistory },
+    references: { organisation_id: nodeHistory, group_id: nodeHistory, member_id: personHandledBy('written by the departure itself') },
   },
   {
     table: 'members.change',
     placement: 'distributed',
     by: 'county',
     values: { kind: memberChanges },
-    references: { organisation_id: nodeHistory, other_id: nodeHistory },
+    references: { organisation_id: nodeHistory, other_id: nodeHistory, member_id: personHandledBy('written by the departure itself') },
   },
-  { table: 'members.rest', placement: 'distributed', by: 'county' },
+  { table: 'members.rest', placement: 'distributed', by: 'county', references: { member_id: personHistory } },
   {
     table: 'members.tally',
     master: 'extranet',

@@ -1,7 +1,8 @@
 /** The names that these exports had in earlier releases, for code outside this repository. */
-import { legacyHookMap, legacyHookSetter } from '#platform'
+import { legacyHookMap, legacyHookSetter, type Context, type Projection, type RawBuilder } from '#platform'
 import { type FindOpenWork, memberCountsHook, memberNamesHook, openWorkHook } from './hooks.ts'
 import { assignPostsHook } from './committeePosts.ts'
+import { selectDepartures } from './departures.ts'
 
 /** @deprecated Use `ancestorsOf`. */
 export { ancestorsOf as trailOf } from './nodes.ts'
@@ -78,3 +79,14 @@ export { selectChildrenInMonth as stoodBelow } from './hierarchyQueries.ts'
 export { organisationDisplayOrder as asListed } from './rows.ts'
 /** @deprecated Use `ElectionHandover`. */
 export type { ElectionHandover as Elected } from './committeePosts.ts'
+
+/** @deprecated Declare the column with `personReference({ on: 'left', … })`. */
+export const createDeparturesProjection = (
+  module: string,
+  update: (ctx: Context, departures: RawBuilder<unknown>) => Promise<unknown>,
+): Projection => ({
+  name: `${module}.followDepartures`,
+  listens: ['members.member.changed', 'members.member.transferred'],
+  apply: async (ctx, events) => void (await update(ctx, selectDepartures(events))),
+  async reset() {},
+})

@@ -43,7 +43,7 @@ export {
   selectChildrenInMonth,
 } from './hierarchyQueries.ts'
 export { getStoredOrganisation as getOrganisation, hostsFloatingOnly } from './read.ts'
-export { createDeparturesProjection } from './departures.ts'
+export { selectDepartures } from './departures.ts'
 export { endGroup, groupsOf, setGroupLeader, assertGroupOfBranch, createOrRenameGroup } from './groups.ts'
 export {
   applyChangeDocument as carryOutChange,

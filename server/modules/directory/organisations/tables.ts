@@ -1,5 +1,5 @@
 import { changeKinds, datePrecisions, organisationKinds, sectors, unitSituations } from '#contract/directory/organisations'
-import { type TableDefinition, nodeHandledBy, nodeHistory, pastPath } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory, pastPath, personHistory, personHandledBy, areaHandledBy } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -14,6 +14,8 @@ export const tables: TableDefinition[] = [
       id: nodeHandledBy('the change itself'),
       parent_id: nodeHandledBy('the change itself'),
       path: pastPath('the change itself'),
+      leader_id: personHandledBy('read together with the current roster'),
+      area_code: areaHandledBy('a retirement gives it the code of the successor'),
     },
   },
   {
@@ -35,7 +37,7 @@ export const tables: TableDefinition[] = [
     placement: 'reference',
     values: { kind: changeKinds },
     open: 'documents of decisions, scoped by organisation',
-    references: { organisation_id: nodeHistory, other_id: nodeHistory, content: nodeHistory },
+    references: { organisation_id: nodeHistory, other_id: nodeHistory, content: nodeHistory, by_account: personHistory },
   },
   { table: 'organisations.go_live', placement: 'reference', open: 'no persons', references: { organisation_id: nodeHistory } },
   {

@@ -1,6 +1,8 @@
 /** Persons: records of natural persons, whether they have an account or were served at a counter. */
 import type { Module } from '#platform'
 import { tables } from './tables.ts'
+import { applyDeathJob, refreshFollowUpsJob } from './deaths.ts'
+import { listFollowUpTasks } from './followUps.ts'
 
 export {
   listOwnCaseCounties,
@@ -12,9 +14,12 @@ export {
   declareIdentityNumber,
   renameUnverifiedPerson,
 } from './person.ts'
+export { memberIdsHook, recordDeaths, selectDeathIds, withdrawDeaths } from './deaths.ts'
 
 export const persons: Module = {
   name: 'persons',
   tables,
+  jobs: (services) => [applyDeathJob(services), refreshFollowUpsJob],
+  tasks: listFollowUpTasks,
 }
 export * from './deprecated.ts'

@@ -1,4 +1,4 @@
-import { type TableDefinition, nodeHandledBy } from '#platform'
+import { type TableDefinition, nodeHandledBy, personHistory } from '#platform'
 import { ownerReference } from './references.ts'
 
 // `open` gives the reason why a table needs no row-level security.
@@ -9,6 +9,10 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'shared resources; the routes guard and audit restricted registers, to which offices outside their scope add awards',
-    references: { organisation_id: ownerReference, id: nodeHandledBy('the entry of an agency has its id, and ends with it') },
+    references: {
+      organisation_id: ownerReference,
+      id: nodeHandledBy('the entry of an agency has its id, and ends with it'),
+      account_id: personHistory,
+    },
   },
 ]

@@ -3,7 +3,18 @@ import { needKinds } from '#contract/education/planning'
 import { lessonAttendances, lessonModes } from '#contract/education/timetable'
 import { caseStepsHook } from '#modules/core/cases'
 import { roomKindsHook } from '#modules/core/rooms'
-import { lazySeed, type Module, nodeDerived, nodeHandledBy, nodeHistory, pastPath, nodeReference, sql } from '#platform'
+import {
+  lazySeed,
+  type Module,
+  nodeDerived,
+  nodeHandledBy,
+  nodeHistory,
+  pastPath,
+  nodeReference,
+  sql,
+  personHistory,
+  personHandledBy,
+} from '#platform'
 import { classHooks } from './classes/classHooks.ts'
 import { enrolmentHooks } from './classes/enrolmentHooks.ts'
 import { closeExpiredAttemptsJob } from './exams/attempts.ts'
@@ -35,12 +46,17 @@ export const training: Module = {
       values: { mode: lessonModes },
       references: { organisation_id: withClass },
     },
-    { table: 'training.attendance', placement: 'local', values: { state: lessonAttendances } },
+    { table: 'training.attendance', placement: 'local', values: { state: lessonAttendances }, references: { member_id: personHistory } },
     { table: 'training.exam', placement: 'local', open: 'no persons and no keys', references: { organisation_id: withClass } },
-    { table: 'training.attempt', placement: 'local' },
+    { table: 'training.attempt', placement: 'local', references: { member_id: personHistory } },
     { table: 'training.feedback', placement: 'local', open: 'totals without names; written by learners' },
-    { table: 'training.respondent', placement: 'local' },
-    { table: 'training.need', placement: 'local', values: { kind: needKinds } },
+    { table: 'training.respondent', placement: 'local', references: { member_id: personHistory } },
+    {
+      table: 'training.need',
+      placement: 'local',
+      values: { kind: needKinds },
+      references: { member_id: personHandledBy('read together with the current roster') },
+    },
     {
       table: 'training.computation',
       placement: 'local',

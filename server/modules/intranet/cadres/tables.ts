@@ -1,6 +1,6 @@
 import { ages, paperClasses } from '#contract/intranet/dossier'
 import { factKinds, levels, openingKinds, purposes, sexes, unitKinds } from '#contract/intranet/personnel'
-import { type TableDefinition, nodeHistory } from '#platform'
+import { type TableDefinition, nodeHistory, personHandledBy, personHistory, postHolder, areaHistory } from '#platform'
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
@@ -10,9 +10,18 @@ export const tables: TableDefinition[] = [
     ...byCounty,
     values: { sex: sexes },
     sealed: [{ column: 'identity_sealed', hash: { column: 'identity_hash', kind: 'identity' } }],
-    references: { node_id: nodeHistory },
+    references: {
+      node_id: nodeHistory,
+      member_id: personHandledBy('a cadre file has its own procedures, and does not depend on the membership'),
+      identity_hash: personHandledBy('a cadre file has its own procedures, and does not depend on the membership'),
+    },
   },
-  { table: 'cadres.unit', ...byCounty, values: { kind: unitKinds, level: levels }, references: { node_id: nodeHistory } },
+  {
+    table: 'cadres.unit',
+    ...byCounty,
+    values: { kind: unitKinds, level: levels },
+    references: { node_id: nodeHistory, area_code: areaHistory },
+  },
   { table: 'cadres.position', ...byCounty, values: { level: levels }, references: { node_id: nodeHistory } },
   {
     table: 'cadres.fact',
@@ -26,10 +35,17 @@ export const tables: TableDefinition[] = [
   { table: 'cadres.scan', ...byCounty, files: { unheld: { file_id: 'generated' } } },
   { table: 'cadres.portrait', ...byCounty },
   { table: 'cadres.ruling', ...byCounty, values: { age: ages }, references: { node_id: nodeHistory } },
-  { table: 'cadres.look', ...byCounty, values: { purpose: purposes }, references: { node_id: nodeHistory } },
+  { table: 'cadres.look', ...byCounty, values: { purpose: purposes }, references: { node_id: nodeHistory, account_id: personHistory } },
   { table: 'cadres.imported_form', ...byCounty },
   { table: 'cadres.staged_photo', ...byCounty },
-  { table: 'cadres.summary', ...byCounty, references: { node_id: nodeHistory } },
+  {
+    table: 'cadres.summary',
+    ...byCounty,
+    references: {
+      node_id: nodeHistory,
+      member_id: personHandledBy('a cadre file has its own procedures, and does not depend on the membership'),
+    },
+  },
   { table: 'cadres.saved_search', ...byCounty, references: { node_id: nodeHistory } },
-  { table: 'cadres.opening', ...byCounty, values: { kind: openingKinds }, references: { node_id: nodeHistory } },
+  { table: 'cadres.opening', ...byCounty, values: { kind: openingKinds }, references: { node_id: nodeHistory, account_id: postHolder } },
 ]

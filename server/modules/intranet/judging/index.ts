@@ -3,7 +3,7 @@
  */
 import * as contract from '#contract/intranet/judging'
 import { streamsHook } from '#modules/core/exchange'
-import { lazySeed, done, handle, handleInSteps, type Module } from '#platform'
+import { lazySeed, done, handle, handleInSteps, type Module, postHolder } from '#platform'
 import { incomingApplicationStream } from './application.ts'
 import { decideApplication, getApplication, listApplications, putReviewers } from './office.ts'
 import { checkPage, getOriginalPage, incomingPaperStream } from './papers.ts'
@@ -24,8 +24,14 @@ export const judging: Module = {
       values: { state: contract.judgingStates },
       sealed: [{ column: 'said_sealed' }, { column: 'text_sealed' }],
     },
-    { table: 'judging.seat', ...byCounty, values: { verdict: contract.reviewerVerdicts }, sealed: [{ column: 'opinion_sealed' }] },
-    { table: 'judging.reviewer', ...byCounty, sealed: [{ column: 'declared_sealed' }] },
+    {
+      table: 'judging.seat',
+      ...byCounty,
+      values: { verdict: contract.reviewerVerdicts },
+      sealed: [{ column: 'opinion_sealed' }],
+      references: { account_id: postHolder },
+    },
+    { table: 'judging.reviewer', ...byCounty, sealed: [{ column: 'declared_sealed' }], references: { account_id: postHolder } },
     { table: 'judging.paper', ...byCounty, sealed: [{ column: 'name_sealed' }] },
     { table: 'judging.page', ...byCounty, values: { state: contract.pageStates }, sealed: [{ column: 'picture_sealed' }] },
   ],

@@ -1,5 +1,5 @@
 import { assetKinds, assetStates } from '#contract/media/library'
-import { type TableDefinition, nodeHistory, nodeReference } from '#platform'
+import { type TableDefinition, nodeHistory, nodeReference, personHistory } from '#platform'
 
 const open = 'no persons; visitors read published rows, and access.ts decides which'
 
@@ -12,6 +12,7 @@ export const tables: TableDefinition[] = [
     files: { unheld: { original_file_id: 'generated', download_file_id: 'generated', poster_file_id: 'generated' } },
     references: {
       organisation_id: nodeReference({ on: ['merged'], policy: 'follow', path: 'path', what: { zh: '个音视频文件', en: 'media files' } }),
+      created_by: personHistory,
     },
   },
   { table: 'library.upload_part', placement: 'local', open: 'ids only' },
@@ -19,7 +20,11 @@ export const tables: TableDefinition[] = [
   { table: 'library.caption', placement: 'local', open },
   { table: 'library.audio_track', placement: 'local', open },
   { table: 'library.hold', placement: 'local', open: 'ids only' },
-  { table: 'library.comment', placement: 'local', references: { path: { to: 'path', rules: [{ on: ['merged'], policy: 'follow' }] } } },
+  {
+    table: 'library.comment',
+    placement: 'local',
+    references: { path: { to: 'path', rules: [{ on: ['merged'], policy: 'follow' }] }, account_id: personHistory },
+  },
   {
     table: 'library.film',
     placement: 'local',

@@ -1,5 +1,5 @@
 import { submissionStates } from '#contract/media/newsEditing'
-import { type TableDefinition, nodeHistory } from '#platform'
+import { type TableDefinition, nodeHistory, ownData } from '#platform'
 import { authorReference, audienceReference } from './mergers.ts'
 
 export const tables: TableDefinition[] = [
@@ -26,5 +26,11 @@ export const tables: TableDefinition[] = [
     files: { unheld: { content: 'held by the article', thumbnail_id: 'held by the article' } },
     references: { audience_path: audienceReference, organisation_id: nodeHistory },
   },
-  { table: 'news.favourite', placement: 'distributed', by: 'account_id', open: 'ids only, read by account' },
+  {
+    table: 'news.favourite',
+    placement: 'distributed',
+    by: 'account_id',
+    open: 'ids only, read by account',
+    references: { account_id: ownData },
+  },
 ]

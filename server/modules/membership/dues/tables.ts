@@ -1,5 +1,5 @@
 import { entryKinds, uses, ways } from '#contract/membership/dues'
-import { type TableDefinition, nodeHistory, nodePath, nodeReference } from '#platform'
+import { type TableDefinition, nodeHistory, nodePath, nodeReference, personHandledBy, personHistory } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -11,7 +11,13 @@ export const tables: TableDefinition[] = [
     open: 'ids of officers; read by members and by those below',
     references: { organisation_id: nodeHistory },
   },
-  { table: 'dues.assessment', placement: 'distributed', by: 'county', sealed: [{ column: 'sealed' }] },
+  {
+    table: 'dues.assessment',
+    placement: 'distributed',
+    by: 'county',
+    sealed: [{ column: 'sealed' }],
+    references: { member_id: personHandledBy('read together with the current roster') },
+  },
   {
     table: 'dues.entry',
     placement: 'distributed',
@@ -21,15 +27,27 @@ export const tables: TableDefinition[] = [
       organisation_id: nodeReference({ on: ['merged'], policy: 'follow', path: 'path' }),
       other_id: nodeReference({ on: ['merged'], policy: 'follow', path: 'other_path' }),
       other_path: nodePath,
+      member_id: personHistory,
+      account_id: personHistory,
     },
   },
-  { table: 'dues.letter', placement: 'distributed', by: 'county' },
-  { table: 'dues.opening', placement: 'distributed', by: 'county', sealed: [{ column: 'sealed' }] },
+  { table: 'dues.letter', placement: 'distributed', by: 'county', references: { member_id: personHistory } },
+  {
+    table: 'dues.opening',
+    placement: 'distributed',
+    by: 'county',
+    sealed: [{ column: 'sealed' }],
+    references: { member_id: personHistory },
+  },
   {
     table: 'dues.order',
     placement: 'distributed',
     by: 'county',
-    references: { organisation_id: nodeReference({ on: ['merged'], policy: 'follow', path: 'path' }) },
+    references: {
+      organisation_id: nodeReference({ on: ['merged'], policy: 'follow', path: 'path' }),
+      member_id: personHandledBy('a payment under way must still be booked'),
+      account_id: personHandledBy('a payment under way must still be booked'),
+    },
   },
   {
     table: 'dues.publication',

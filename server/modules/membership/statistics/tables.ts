@@ -1,4 +1,4 @@
-import { type TableDefinition, nodeDerived, nodeHistory, pastPath } from '#platform'
+import { type TableDefinition, nodeDerived, nodeHistory, pastPath, personHistory } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -10,7 +10,12 @@ export const tables: TableDefinition[] = [
     open: 'organisations, and the officer who locked their year',
     references: { stood: pastPath('where the organisation was at the end of that year'), organisation_id: nodeHistory },
   },
-  { table: 'statistics.person', placement: 'distributed', by: 'county', references: { organisation_id: nodeHistory } },
+  {
+    table: 'statistics.person',
+    placement: 'distributed',
+    by: 'county',
+    references: { organisation_id: nodeHistory, member_id: personHistory },
+  },
   { table: 'statistics.count', placement: 'distributed', by: 'county', open: 'no persons', references: { organisation_id: nodeDerived } },
   {
     table: 'statistics.national',

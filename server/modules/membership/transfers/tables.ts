@@ -1,4 +1,4 @@
-import { type TableDefinition, nodePath, sql } from '#platform'
+import { type TableDefinition, nodePath, sql, personHandledBy } from '#platform'
 import { newBranchReference } from './projections.ts'
 
 // `open` gives the reason why a table needs no row-level security.
@@ -13,6 +13,7 @@ export const tables: TableDefinition[] = [
       branch_id: newBranchReference,
       to_path: nodePath,
       from_path: { to: 'path', rules: [{ on: ['merged'], policy: 'follow', isLive: () => sql`t.is_open` }] },
+      member_id: personHandledBy('transfers.followOthers ends the transfer'),
     },
   },
 ]

@@ -3,7 +3,7 @@ import { caseStepsHook } from '#modules/core/cases'
 import { openWorkHook } from '#modules/directory/organisations'
 import { floatingPeopleHook } from '#modules/party-life/meetings'
 import { lazySeed, type Module } from '#platform'
-import { registrationsProjection, floatingPeopleProvider, contactsProjection } from './projections.ts'
+import { registrationsProjection, floatingPeopleProvider } from './projections.ts'
 import { findGuestBlockers, outsideGuestHooks, settledGuestsProjection, settleGuestsJob } from './outsideGuests.ts'
 import { jobs } from './jobs.ts'
 import { listIssuerKeyTasks } from './keyTasks.ts'
@@ -35,7 +35,7 @@ export const floating: Module = {
     caseStepsHook.implement('floating-in', outsideGuestHooks),
     openWorkHook.implement('floating', findGuestBlockers),
   ],
-  projections: [registrationsProjection, participationsProjection, contactsProjection, settledGuestsProjection],
+  projections: [registrationsProjection, participationsProjection, settledGuestsProjection],
   jobs: (services) => [...jobs, settleGuestsJob(services)],
   tasks: async (ctx) => [...(await listFloatingTasks(ctx)), ...(await listIssuerKeyTasks(ctx))],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),

@@ -2,8 +2,7 @@
 import { cut } from '#contract/characters'
 import { isOnRoster, type MobilityStatus, syncMobilityStatus, findMemberInCounty } from '#modules/directory/members'
 import { type FloatingPeople, refreshRosters } from '#modules/party-life/meetings'
-import { createDeparturesProjection } from '#modules/directory/organisations'
-import { type Context, endPosts, type Event, type Projection, sql } from '#platform'
+import { type Context, endPosts, type Event, type Projection, sql, type PersonReference, personReference } from '#platform'
 import { dayOf, type FloatAction, floatSteps } from '#rules'
 import { selectOutsideGuests } from './outsideGuests.ts'
 import { updatePassState } from './passes.ts'
@@ -36,14 +35,17 @@ export const registrationsProjection: Projection = {
 }
 
 /** Removes a contact who is no longer in the floating member's branch. The branch then has the pending step NAME_CONTACT. */
-export const contactsProjection = createDeparturesProjection('floating', (ctx, departures) =>
-  ctx.query(sql`
+export const contactReference: PersonReference = personReference({
+  on: 'left',
+  policy: 'end',
+  run: (ctx, { rows: departures }) =>
+    ctx.query(sql`
     update floating.registration r set contact_id = null, contact_name = '', content_hash = '', version = r.version + 1
     from ${departures} d, members.member away
     where d.left_on is not null and r.county = d.county and d.member_id in (r.contact_id, r.member_id) and r.contact_id is not null
       and not ${isAbsenceOver} and (away.county, away.id) = (r.county, r.member_id) and not exists (
         select from members.member m where (m.county, m.id, m.organisation_id) = (r.county, r.contact_id, away.organisation_id) and ${isOnRoster})`),
-)
+})
 
 async function refreshAllDeadlines(ctx: Context): Promise<void> {
   const open = await ctx.query(

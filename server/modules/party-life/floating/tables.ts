@@ -1,15 +1,27 @@
 import { floatReasons, floatSides, passStates } from '#contract/party-life/floating'
 import { disputeOutcomes, participationStates } from '#contract/party-life/participations'
 import { copyKinds } from '#contract/party-life/passes'
-import { type TableDefinition, nodeHandledBy, nodeHistory, nodePath, nodeReference, sql } from '#platform'
+import {
+  type TableDefinition,
+  nodeHandledBy,
+  nodeHistory,
+  nodePath,
+  nodeReference,
+  sql,
+  areaHistory,
+  personHandledBy,
+  personHistory,
+} from '#platform'
 import { floatActions, floatStates } from '#rules'
 import { guestBranchReference, hostReference } from './references.ts'
+import { contactReference } from './projections.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
 const distributedByCounty = (table: string) => ({ table, placement: 'distributed', by: 'county' }) as const
 
 const withMember = nodeHandledBy('follows its member, whom a merger transfers')
+const floatingMember = personHandledBy('floating.followOthers moves or closes the registration')
 
 export const tables: TableDefinition[] = [
   {
@@ -22,6 +34,10 @@ export const tables: TableDefinition[] = [
       branch_id: guestBranchReference,
       branch_path: nodePath,
       group_id: nodeHandledBy('a group with guests cannot end'),
+      area_code: areaHistory,
+      member_id: floatingMember,
+      contact_id: contactReference,
+      hands: personHistory,
     },
   },
   { ...distributedByCounty('floating.entry'), values: { action: floatActions, side: floatSides } },
@@ -35,7 +51,7 @@ export const tables: TableDefinition[] = [
   {
     ...distributedByCounty('floating.pass'),
     values: { state: passStates },
-    references: { issuer_id: nodeHistory, co_signed_id: nodeHistory },
+    references: { issuer_id: nodeHistory, co_signed_id: nodeHistory, member_id: floatingMember },
   },
   {
     ...distributedByCounty('floating.copy'),
@@ -45,9 +61,9 @@ export const tables: TableDefinition[] = [
   {
     ...distributedByCounty('floating.participation'),
     values: { attendance: participationStates, outcome: disputeOutcomes },
-    references: { organisation_id: withMember, host_id: nodeHistory, host_path: nodePath },
+    references: { organisation_id: withMember, host_id: nodeHistory, host_path: nodePath, member_id: personHistory },
   },
-  { ...distributedByCounty('floating.door_check'), references: { organisation_id: nodeHistory } },
+  { ...distributedByCounty('floating.door_check'), references: { organisation_id: nodeHistory, member_id: personHistory } },
   distributedByCounty('floating.opinion'),
   {
     ...distributedByCounty('floating.host_place'),

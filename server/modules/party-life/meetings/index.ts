@@ -3,7 +3,7 @@ import { staffedWorkflowsHook } from '#modules/core/staffing'
 import { openWorkHook } from '#modules/directory/organisations'
 import { roomKindsHook } from '#modules/core/rooms'
 import { lazySeed, type Module } from '#platform'
-import { departuresProjection, exemptionsProjection, rostersProjection, memberNamesProjection, getOpenMeetingWork } from './projections.ts'
+import { exemptionsProjection, rostersProjection, memberNamesProjection, getOpenMeetingWork } from './projections.ts'
 import { listArchiveTasks } from './archiveTasks.ts'
 import { measures } from './measures.ts'
 import { routes } from './routes.ts'
@@ -57,7 +57,7 @@ export const meetings: Module = {
   ],
   tasks: async (ctx) => [...(await listVideoTasks(ctx)), ...(await listArchiveTasks(ctx))],
   measures,
-  projections: [rostersProjection, memberNamesProjection, departuresProjection, exemptionsProjection],
+  projections: [rostersProjection, memberNamesProjection, exemptionsProjection],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedHistory: lazySeed(async () => (await import('./demo/photos.ts')).seedHistory),

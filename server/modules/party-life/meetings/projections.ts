@@ -1,7 +1,17 @@
 /** Cancels future gatherings when an organisation ends, and updates rosters when its members change. */
 import { createMemberNamesProjection, isOnRoster } from '#modules/directory/members'
-import { findNode, type OpenWork, affectedOrganisationIds, createDeparturesProjection } from '#modules/directory/organisations'
-import { type Context, type Projection, type LocalizedText, sql, type NodeChange, nodeReference, type Reference } from '#platform'
+import { findNode, type OpenWork, affectedOrganisationIds } from '#modules/directory/organisations'
+import {
+  type Context,
+  type Projection,
+  type LocalizedText,
+  sql,
+  type NodeChange,
+  nodeReference,
+  type Reference,
+  type PersonReference,
+  personReference,
+} from '#platform'
 import { type MeetingScope, getMeetingScope } from './scope.ts'
 import { notifyConfirmers } from './contributors.ts'
 import { excludeFormerMembers } from './formerMembers.ts'
@@ -21,11 +31,14 @@ export const memberNamesProjection = createMemberNamesProjection('meetings', asy
     update meetings.gathering g set host_name = r.name from renamed r where (g.county, g.id, g.host_id) = (r.county, r.gathering_id, r.member_id)`)
 })
 
-/** Ends a departed member's exemptions, and removes them as the chair of later meetings. After a merger or split, the new branch gets a copy. */
-export const departuresProjection = createDeparturesProjection('meetings', async (ctx, departures) => {
-  const isRunning = sql`(e.county, e.organisation_id, e.member_id) = (d.county, d.organisation_id, d.member_id)
+/** Ends a departed member's exemptions. After a merger or split, the new branch gets a copy. */
+export const exemptedMemberReference: PersonReference = personReference({
+  on: 'left',
+  policy: 'end',
+  run: async (ctx, { rows: departures }) => {
+    const isRunning = sql`(e.county, e.organisation_id, e.member_id) = (d.county, d.organisation_id, d.member_id)
     and e.year >= extract(year from d.left_on) and (e.ended_on is null or e.ended_on > d.left_on)`
-  await ctx.query(sql`
+    await ctx.query(sql`
     insert into meetings.exemption (county, id, organisation_id, path, member_id, name, year, reason, ended_on, by_name)
     select e.county, gen_random_uuid(), m.organisation_id, m.path, m.id, m.name, e.year, e.reason, e.ended_on, e.by_name
     from ${departures} d join meetings.exemption e on ${isRunning} join members.member m on (m.county, m.id) = (e.county, e.member_id)
@@ -33,12 +46,27 @@ export const departuresProjection = createDeparturesProjection('meetings', async
       select from organisations.change c
       where c.kind in ('MERGE', 'SPLIT') and (c.organisation_id, c.other_id, c.effective_on) = (e.organisation_id, m.organisation_id, d.left_on))
     on conflict do nothing`)
-  await ctx.query(sql`update meetings.exemption e set ended_on = d.left_on, version = version + 1 from ${departures} d where ${isRunning}`)
-  await ctx.query(sql`
+    await ctx.query(
+      sql`update meetings.exemption e set ended_on = d.left_on, version = version + 1 from ${departures} d where ${isRunning}`,
+    )
+  },
+})
+
+/** Removes a departed member as the chair of later meetings. */
+export const chairReference: PersonReference = personReference({
+  on: 'left',
+  policy: 'end',
+  run: (ctx, { rows: departures }) =>
+    ctx.query(sql`
     update meetings.gathering g set host_id = null, version = version + 1 from ${departures} d
     where (g.county, g.organisation_id, g.host_id) = (d.county, d.organisation_id, d.member_id)
-      and g.state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and g.planned_start at time zone 'Asia/Shanghai' >= d.left_on`)
-  await excludeFormerMembers(ctx, departures)
+      and g.state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and g.planned_start at time zone 'Asia/Shanghai' >= d.left_on`),
+})
+
+export const attendeeReference: PersonReference = personReference({
+  on: 'left',
+  policy: 'end',
+  run: (ctx, { rows }) => excludeFormerMembers(ctx, rows),
 })
 
 /** Copies a member's name and group to their exemptions. A group leader sees only the exemptions with the group's path. */

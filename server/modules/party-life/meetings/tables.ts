@@ -9,8 +9,8 @@ import {
   segmentKinds,
   signers,
 } from '#contract/party-life/meetings'
-import { type TableDefinition, nodeHandledBy, nodeHistory } from '#platform'
-import { organiserReference } from './projections.ts'
+import { type TableDefinition, nodeHandledBy, nodeHistory, personHistory } from '#platform'
+import { organiserReference, attendeeReference, exemptedMemberReference, chairReference } from './projections.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -22,7 +22,14 @@ export const tables: TableDefinition[] = [
     values: { state: gatheringStates, mode: gatheringModes },
     open: 'organisation data, scoped by path in queries; check-in must see every gathering that expects the caller',
     files: { held: ['file_ids'] },
-    references: { organisation_id: organiserReference, group_id: nodeHandledBy('the rule of organisation_id') },
+    references: {
+      organisation_id: organiserReference,
+      group_id: nodeHandledBy('the rule of organisation_id'),
+      recorder_account_id: personHistory,
+      confirmed_account_id: personHistory,
+      hands: personHistory,
+      host_id: chairReference,
+    },
   },
   { table: 'meetings.segment', placement: 'distributed', by: 'county', values: { kind: segmentKinds }, open: 'no persons' },
   {
@@ -30,6 +37,7 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     values: { capacity: capacities, state: attendanceStates, leave_reason: leaveReasons, confirmed_by: rollMarkers },
+    references: { member_id: attendeeReference, marked_by: personHistory },
   },
   {
     table: 'meetings.signature',
@@ -37,6 +45,7 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { capacity: signers },
     open: 'read only through its gathering',
+    references: { account_id: personHistory },
   },
   {
     table: 'meetings.contribution',
@@ -44,13 +53,20 @@ export const tables: TableDefinition[] = [
     by: 'county',
     open: 'read only through its gathering',
     files: { held: ['file_id'] },
+    references: { member_id: personHistory },
   },
   {
     table: 'meetings.exemption',
     placement: 'distributed',
     by: 'county',
     values: { reason: exemptionReasons },
-    references: { organisation_id: nodeHistory },
+    references: { organisation_id: nodeHistory, member_id: exemptedMemberReference },
   },
-  { table: 'meetings.amendment', placement: 'distributed', by: 'county', open: 'read only through its gathering' },
+  {
+    table: 'meetings.amendment',
+    placement: 'distributed',
+    by: 'county',
+    open: 'read only through its gathering',
+    references: { account_id: personHistory },
+  },
 ]

@@ -1,7 +1,7 @@
 /** Annual member reviews (民主评议), talks (谈心谈话) and admission anniversaries (政治生日). */
 import { openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
-import { departuresProjection, memberNamesProjection, memberTransfersProjection } from './projections.ts'
+import { memberNamesProjection, memberTransfersProjection } from './projections.ts'
 import { replaceLostBoxes, startBallotStoreHeartbeat } from './ballotStoreHealth.ts'
 import { findReviewBlockers } from './mergers.ts'
 import { routes } from './routes.ts'
@@ -17,7 +17,7 @@ export const reviews: Module = {
   handlers: routes,
   hooks: [openWorkHook.implement('reviews', findReviewBlockers)],
   whileServing: startBallotStoreHeartbeat,
-  projections: [memberNamesProjection, memberTransfersProjection, departuresProjection],
+  projections: [memberNamesProjection, memberTransfersProjection],
   jobs: () => [{ name: 'reviews.replaceLostBoxes', cron: '* * * * *', work: (ctx) => replaceLostBoxes(ctx) }],
   tasks: listReviewTasks,
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),

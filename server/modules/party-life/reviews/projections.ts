@@ -1,7 +1,6 @@
 /** Follows names and departures, and carries a transferred member's self-assessment to the new branch. */
 import { createMemberNamesProjection } from '#modules/directory/members'
-import { createDeparturesProjection } from '#modules/directory/organisations'
-import { type Projection, sql } from '#platform'
+import { type Projection, sql, type PersonReference, personReference } from '#platform'
 import { continueReviewAfterMerger } from './mergers.ts'
 
 export const memberNamesProjection = createMemberNamesProjection('reviews', (ctx, members) =>
@@ -12,12 +11,15 @@ export const memberNamesProjection = createMemberNamesProjection('reviews', (ctx
 )
 
 /** Marks the members who leave during a review. Their rows stay, because the ballots were issued for the whole roster. */
-export const departuresProjection = createDeparturesProjection('reviews', (ctx, departures) =>
-  ctx.query(sql`
+export const reviewedMemberReference: PersonReference = personReference({
+  on: 'left',
+  policy: 'end',
+  run: (ctx, { rows: departures }) =>
+    ctx.query(sql`
     update reviews.person p set has_left = d.left_on is not null from ${departures} d, reviews.review r
     where (p.county, p.organisation_id, p.member_id) = (d.county, d.organisation_id, d.member_id)
       and (r.county, r.organisation_id, r.year) = (p.county, p.organisation_id, p.year) and r.state <> 'CLOSED'`),
-)
+})
 
 /**
  * Adds a transferred member, with their self-assessment from an open review, to the review that the new branch is preparing. The old branch

@@ -1,5 +1,6 @@
 import { amendedFields, grades, reviewStates } from '#contract/party-life/reviews'
-import { type TableDefinition, nodeHandledBy, nodeHistory } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory, personHistory } from '#platform'
+import { reviewedMemberReference } from './projections.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -18,7 +19,7 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { grade: grades },
     sealed: [{ column: 'assessment_sealed' }, { column: 'opinion_sealed' }],
-    references: { organisation_id: nodeHistory },
+    references: { organisation_id: nodeHistory, member_id: reviewedMemberReference },
   },
   {
     table: 'reviews.amendment',
@@ -26,10 +27,20 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { field: amendedFields },
     sealed: [{ column: 'sealed' }],
-    references: { organisation_id: nodeHistory },
+    references: { organisation_id: nodeHistory, member_id: personHistory, account_id: personHistory },
   },
-  { table: 'reviews.voter', placement: 'distributed', by: 'county', references: { organisation_id: nodeHistory } },
-  { table: 'reviews.talk', placement: 'distributed', by: 'county', references: { organisation_id: nodeHistory } },
+  {
+    table: 'reviews.voter',
+    placement: 'distributed',
+    by: 'county',
+    references: { organisation_id: nodeHistory, member_id: personHistory },
+  },
+  {
+    table: 'reviews.talk',
+    placement: 'distributed',
+    by: 'county',
+    references: { organisation_id: nodeHistory, member_id: personHistory, other_member_id: personHistory },
+  },
   {
     table: 'reviews.box',
     placement: 'distributed',

@@ -1,5 +1,5 @@
 import { assignmentAudiences } from '#contract/party-life/courses'
-import { type TableDefinition, nodeDerived, nodeHistory, nodeReference, sql } from '#platform'
+import { type TableDefinition, nodeDerived, nodeHistory, nodeReference, sql, personHistory, ownData } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -13,8 +13,18 @@ export const tables: TableDefinition[] = [
     references: { organisation_id: nodeHistory },
   },
   { table: 'study.collective', placement: 'distributed', by: 'county', open: 'no persons', references: { organisation_id: nodeHistory } },
-  { table: 'study.learned', placement: 'distributed', by: 'county', references: { organisation_id: nodeDerived } },
-  { table: 'study.imported_hours', placement: 'distributed', by: 'county', references: { organisation_id: nodeHistory } },
+  {
+    table: 'study.learned',
+    placement: 'distributed',
+    by: 'county',
+    references: { organisation_id: nodeDerived, member_id: personHistory },
+  },
+  {
+    table: 'study.imported_hours',
+    placement: 'distributed',
+    by: 'county',
+    references: { organisation_id: nodeHistory, member_id: personHistory },
+  },
   {
     table: 'study.question',
     placement: 'distributed',
@@ -27,6 +37,7 @@ export const tables: TableDefinition[] = [
         isLive: ({ county }) => sql`t.county = ${county} and t.answered_at is null`,
         what: { zh: '个待答复的提问', en: 'unanswered questions' },
       }),
+      member_id: ownData,
     },
   },
   {
@@ -35,8 +46,8 @@ export const tables: TableDefinition[] = [
     open: 'no persons',
     files: { unheld: { file_id: 'describes the file, and is deleted after it', pages: 'generated' } },
   },
-  { table: 'study.progress', placement: 'local' },
-  { table: 'study.completion', placement: 'local' },
+  { table: 'study.progress', placement: 'local', references: { member_id: ownData } },
+  { table: 'study.completion', placement: 'local', references: { member_id: personHistory } },
   {
     table: 'study.assignment',
     placement: 'local',

@@ -2,7 +2,7 @@
 import { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
 import { assignPostsHook } from '#modules/directory/organisations'
 import { staffedWorkflowsHook } from '#modules/core/staffing'
-import { lazySeed, missingApproverHook, type Module, nodeHandledBy, nodeHistory } from '#platform'
+import { lazySeed, missingApproverHook, type Module, nodeHandledBy, nodeHistory, personHandledBy } from '#platform'
 import { registerOperationLabels } from './auditActions.ts'
 import { approvalRoutes, approvalNotificationsProjection, approvalStaffing, findMissingApprover } from './approvals.ts'
 import { auditRoutes } from './auditRoutes.ts'
@@ -21,6 +21,7 @@ import { disuseJob } from './staff/disuse.ts'
 import { factorRoutes } from './staff/factorRoutes.ts'
 import { listSignInPolicyTasks, signInPolicyRoutes } from './staff/policy.ts'
 import { seed, seedHistory } from './demo/seed.ts'
+import { postHolderReference } from './deceasedHolders.ts'
 
 export { registerAuditActions } from './auditActions.ts'
 export { type AuditedApprovalHooks, auditedApprovalsHook } from './approvals.ts'
@@ -56,9 +57,14 @@ export const identity: Module = {
       placement: 'local',
       values: { state: postProposalStates },
       sealed: [{ column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } }],
-      references: { node_id: nodeHandledBy('checked again on approval') },
+      references: {
+        node_id: nodeHandledBy('checked again on approval'),
+        member_id: personHandledBy('checked again on approval'),
+        account_id: personHandledBy('checked again on approval'),
+      },
     },
   ],
+  references: [{ table: 'platform.post', references: { account_id: postHolderReference } }],
   handlers(services) {
     registerOperationLabels(services.operations)
     return [

@@ -1,9 +1,9 @@
 /** Compares the export and erasure rules with the migrated schema and the table declarations. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { platformTables, sql } from '#platform'
+import { platformTables, sql, listPersonRules, listReferences } from '#platform'
 import { createTestApp, runStatement, type TestApp } from '#test-app'
 import { modules } from '../../../modules.ts'
-import { type DataRule, dataRules } from './dataRules.ts'
+import { dataRules, tablesOf } from './dataRules.ts'
 import { sheets } from './sheets.ts'
 
 /** A reference to a person, a person's name or contact details, or encrypted content. */
@@ -20,7 +20,6 @@ const notPersonal: Readonly<Record<string, string>> = {
 }
 
 const split = (names = ''): string[] => names.split(/\s+/).filter(Boolean)
-const tablesOf = ({ deletes = {}, tables }: DataRule): string[] => [...Object.keys(deletes), ...split(tables)]
 const classified = [...dataRules.flatMap(tablesOf), ...Object.values(notPersonal).flatMap((names) => split(names))]
 const declarations = [...platformTables, ...modules.flatMap(({ tables }) => tables)]
 
@@ -38,10 +37,13 @@ const listTables = (): Promise<{ name: string; columns: string[] }[]> =>
       where c.relkind in ('r', 'p') and n.nspname = any(${['platform', ...modules.map(({ name }) => name)]}::text[]) group by 1`),
   )
 
+const listPersonColumns = () => listReferences(testApp.app.services).filter(({ reference: { to } }) => to === 'person' || to === 'identity')
+
 async function listUnclassified(): Promise<string[]> {
-  const encrypted = new Set(declarations.flatMap(({ table, sealed }) => (sealed === undefined ? [] : [table])))
+  const encrypted = declarations.flatMap(({ table, sealed }) => (sealed === undefined ? [] : [table]))
+  const declared = new Set([...encrypted, ...listPersonColumns().map(({ table }) => table)])
   return (await listTables())
-    .filter(({ name, columns }) => encrypted.has(name) || columns.some((column) => personalColumn.test(column)))
+    .filter(({ name, columns }) => declared.has(name) || columns.some((column) => personalColumn.test(column)))
     .flatMap(({ name }) => (classified.includes(name) ? [] : [name]))
 }
 
@@ -71,10 +73,21 @@ test('every table is exported, or its rule says why not', () => {
 
 test('a rule that promises erasure deletes from every table for which erase.ts has no code', () => {
   const promised = dataRules.flatMap(({ erasure, tables }) => (typeof erasure === 'string' ? split(tables) : []))
-  expect(promised.filter((name) => !name.startsWith('cases.'))).toEqual([
+  const deleted = listPersonRules(testApp.app.services, 'erased').map(({ table }) => table)
+  expect(
+    deleted.filter((name) => !promised.includes(name)),
+    'declared as ownData, but kept',
+  ).toEqual([])
+  expect(promised.filter((name) => !name.startsWith('cases.') && !deleted.includes(name))).toEqual([
     'platform.account',
     'persons.person',
     'platform.session',
     'forms.reply',
   ])
+})
+
+test('a download finds its rows through columns that are declared to point at a person', () => {
+  const declared = listPersonColumns().map(({ table, column }) => `${table}.${column}`)
+  const owners = sheets.flatMap(({ table, owner: [column] }) => (column === 'id' ? [] : [`${table}.${column}`]))
+  expect(owners.filter((column) => !declared.includes(column))).toEqual([])
 })

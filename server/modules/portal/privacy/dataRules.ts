@@ -5,15 +5,13 @@ import type { Words } from '#contract/vocabulary'
 export interface DataRule {
   what: Words
   /** The people to whom the answer mentions it. Default: all. */
-  only?: 'members' | 'staff'
+  only?: 'members' | 'staff' | 'deceased'
   /** Erased with this category, erased only at closure, or kept for this reason. */
   erasure: ErasableCategory | 'CLOSURE' | { keptBecause: Words }
   /** Why the download leaves these tables out. A table needs either this or a sheet in `sheets.ts`. */
   omittedBecause?: Words
-  /** Tables whose rows are deleted, with the column that holds the id of the account or the member. */
-  deletes?: Readonly<Record<string, 'account_id' | 'member_id' | 'person_id'>>
-  /** The other tables, separated by white space. Unless they are kept, `erase.ts` has code for them. */
-  tables?: string
+  /** Separated by white space. Unless they are kept, each declares its owner as `ownData`, or `erase.ts` has code for it. */
+  tables: string
 }
 
 const say = (zh: string, en: string): Words => ({ zh, en })
@@ -32,19 +30,8 @@ export const dataRules: readonly DataRule[] = [
     what: say('登录凭据、账号绑定和提醒设置', 'Credentials, linked accounts and reminder settings'),
     erasure: 'CLOSURE',
     omittedBecause: say('密钥类信息不提供下载，相关设置可在“我的”中查看。', 'Secrets are never exported. The settings are under Me.'),
-    deletes: {
-      'platform.external_identity': 'account_id',
-      'platform.second_factor': 'account_id',
-      'platform.recovery_code': 'account_id',
-      'platform.factor_challenge': 'account_id',
-      'platform.push_subscription': 'account_id',
-      'platform.notification_choice': 'account_id',
-      'platform.expired_notification': 'account_id',
-      'papers.feed': 'account_id',
-      'activation.code': 'person_id',
-      'activation.reset': 'account_id',
-    },
-    tables: 'platform.session',
+    tables: `platform.session platform.external_identity platform.second_factor platform.recovery_code platform.factor_challenge
+      platform.push_subscription platform.notification_choice platform.expired_notification papers.feed activation.code activation.reset`,
   },
   {
     what: erasableCategories.words.CASES,
@@ -59,18 +46,18 @@ export const dataRules: readonly DataRule[] = [
   {
     what: erasableCategories.words.QUESTIONS,
     erasure: 'QUESTIONS',
-    deletes: { 'knowledge.question': 'account_id', 'study.question': 'member_id' },
+    tables: 'knowledge.question study.question',
   },
   {
     what: erasableCategories.words.READING,
     erasure: 'READING',
-    deletes: { 'news.favourite': 'account_id', 'study.progress': 'member_id' },
+    tables: 'news.favourite study.progress',
   },
   {
     what: erasableCategories.words.MESSAGES,
     erasure: 'MESSAGES',
     omittedBecause: say('可能含有他人信息，请在“通知”中查看。', 'They can name other people. Read them under Notifications.'),
-    deletes: { 'platform.notification': 'account_id', 'platform.text_message': 'account_id' },
+    tables: 'platform.notification platform.text_message',
   },
   {
     what: say('党籍、组织生活和教育培训记录', 'Membership, meeting and training records'),
@@ -138,6 +125,16 @@ export const dataRules: readonly DataRule[] = [
     tables: 'reports.report reports.reporter reports.token ratings.rating partners.delivery incidents.description incidents.entry',
   },
   {
+    what: say('去世记录', 'The record of a death'),
+    only: 'deceased',
+    erasure: kept(
+      '用于防止冒领。记录有误的，请联系登记单位更正。',
+      'It prevents false claims. If it is wrong, ask the office that recorded it.',
+    ),
+    omittedBecause: say('请向登记单位查询。', 'Ask the office that recorded it.'),
+    tables: 'persons.death',
+  },
+  {
     what: say('审计日志和申请处理记录', 'Audit logs and the record of your requests'),
     erasure: kept('用于安全审计，不得删改，其中含操作人姓名。', 'Security audits need them unchanged, including the user’s name.'),
     omittedBecause: say(
@@ -154,3 +151,5 @@ export const dataRules: readonly DataRule[] = [
       imports.comparison imports.source papers.export exchange.incoming exchange.outgoing`,
   },
 ]
+
+export const tablesOf = ({ tables }: DataRule): string[] => tables.split(/\s+/)

@@ -82,7 +82,7 @@ export async function eraseSubjectData(
   if (isClosure) assertClosable(subject)
   if (covers(scope, 'FORMS')) await ctx.hooks.find(formRepliesHook)?.erase(ctx, keys, accountId)
   for (const rule of dataRules.filter(({ erasure }) => covers(scope, erasure)))
-    for (const rows of listDeletions(rule, subject)) await ctx.query(sql`delete from ${rows}`)
+    for (const rows of listDeletions(ctx, rule, subject)) await ctx.query(sql`delete from ${rows}`)
   if (isClosure) await closeAccount(ctx, keys, subject)
   await recordErasure(ctx, { id: scope.id, kind: scope.kind, category: scope.category, targetId: accountId })
   ctx.happened(isClosure ? 'privacy.account.closed' : 'privacy.data.erased', await getTopOrganisation(ctx), accountId)

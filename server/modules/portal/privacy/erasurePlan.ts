@@ -3,9 +3,9 @@ import type { ErasableCategory, ErasureOutcome } from '#contract/portal/privacy'
 import type { Words } from '#contract/vocabulary'
 import { type CaseDetail, findErasableDate, readCaseUnrestricted } from '#modules/core/cases'
 import { backupDays } from '#modules/core/exchange'
-import { type Context, type RawBuilder, type Services, sql } from '#platform'
+import { type Context, type RawBuilder, type Services, sql, listPersonRules } from '#platform'
 import { dayOf, formatDayWithYear } from '#rules'
-import type { DataRule } from './dataRules.ts'
+import { type DataRule, tablesOf } from './dataRules.ts'
 import { findMemberSide, listMemberCaseIds } from './memberCases.ts'
 import { type DataSubject, listRulesFor } from './subject.ts'
 
@@ -31,8 +31,10 @@ export const covers = ({ kind, category }: ErasureScope, erasure: DataRule['eras
   erasure === 'CLOSURE' ? kind === 'CLOSE_ACCOUNT' : typeof erasure === 'string' && (category === null || category === erasure)
 
 /** SQL: `table where condition`, for each table from which the rule deletes the subject's rows. */
-export const listDeletions = ({ deletes = {} }: DataRule, { accountId, memberId }: DataSubject): RawBuilder<unknown>[] =>
-  Object.entries(deletes).map(([table, column]) => sql`${sql.table(table)} where ${sql.ref(column)} in (${accountId}, ${memberId})`)
+export const listDeletions = (ctx: Context, rule: DataRule, { accountId, memberId }: DataSubject): RawBuilder<unknown>[] =>
+  listPersonRules(ctx, 'erased')
+    .filter(({ table }) => tablesOf(rule).includes(table))
+    .map(({ table, column }) => sql`${sql.table(table)} where ${sql.ref(column)} in (${accountId}, ${memberId})`)
 
 function findReasonToKeep(detail: CaseDetail, isPartyRecord: boolean, hasCertificate: boolean, today: string): Words | undefined {
   if (isPartyRecord) return { zh: '属于党组织的工作记录。', en: 'It is a record of the party organisation.' }
@@ -97,7 +99,7 @@ async function countErased(ctx: Context, subject: DataSubject, rule: DataRule, c
   const keptCount = own.filter(({ keptBecause }) => keptBecause !== undefined).length
   if (rule.erasure === 'CASES') return own.length - keptCount
   if (rule.erasure === 'FORMS') return (await countRows(ctx, [sql`forms.reply where sender_id = ${subject.accountId}`])) - keptCount
-  return countRows(ctx, listDeletions(rule, subject))
+  return countRows(ctx, listDeletions(ctx, rule, subject))
 }
 
 const backups = {

@@ -2,7 +2,7 @@
 import * as contract from '#contract/portal/privacy'
 import { caseErasedHook } from '#modules/core/cases'
 import { excel, handlePaper } from '#modules/portal/papers'
-import { handle, lazySeed, type Module, writeXlsx, nodeReference, sql } from '#platform'
+import { handle, lazySeed, type Module, writeXlsx, nodeReference, sql, personHandledBy } from '#platform'
 import { dayOf } from '#rules'
 import { readPersonalData } from './exportData.ts'
 import { answerRequest, listHandledRequests, listRequestTasks } from './handling.ts'
@@ -32,6 +32,7 @@ export const privacy: Module = {
           isLive: () => sql`t.state = 'OPEN'`,
           what: { zh: '项个人信息申请', en: 'privacy requests' },
         }),
+        account_id: personHandledBy('it must still be answered'),
       },
     },
     { table: 'privacy.erasure', placement: 'local', open: 'ids only', values: { kind: erasureKinds } },

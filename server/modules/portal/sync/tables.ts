@@ -1,5 +1,5 @@
 import { keeps, outcomes } from '#contract/portal/sync'
-import { type TableDefinition, nodeHistory } from '#platform'
+import { type TableDefinition, nodeHistory, personHistory } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -10,6 +10,7 @@ export const tables: TableDefinition[] = [
     by: 'account_id',
     values: { outcome: outcomes },
     open: 'receipts hold no content; written by the delivering user, read by account',
+    references: { account_id: personHistory },
   },
   {
     table: 'sync.conflict',
@@ -18,13 +19,14 @@ export const tables: TableDefinition[] = [
     values: { kept: keeps },
     open: 'written by members who may not read it; read by organisation within the scope',
     files: { held: ['mine', 'theirs'] },
-    references: { organisation_id: nodeHistory },
+    references: { organisation_id: nodeHistory, account_id: personHistory, settled_by: personHistory },
   },
   {
     table: 'sync.package',
     placement: 'distributed',
     by: 'account_id',
     open: 'holds no content; written by the carrier, read by author',
+    references: { account_id: personHistory, carried_by: personHistory },
   },
   { table: 'sync.change', placement: 'distributed', by: 'county', open: 'no persons' },
   { table: 'sync.revision', placement: 'local', open: 'no persons' },

@@ -1,5 +1,5 @@
 import { deliveryFailures, deliveryStates, deliveryTypes, partnerKinds } from '#contract/public-services/partners'
-import { type TableDefinition, nodeHandledBy } from '#platform'
+import { type TableDefinition, nodeHandledBy, postHolder } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -12,7 +12,7 @@ export const tables: TableDefinition[] = [
     open: 'no persons',
     values: { kind: partnerKinds },
     sealed: [{ column: 'signing_sealed' }],
-    references: { agency_id: nodeHandledBy('the key of a closed agency is refused') },
+    references: { agency_id: nodeHandledBy('the key of a closed agency is refused'), keyed_by: postHolder },
   },
   { table: 'partners.order', ...byCounty },
   { table: 'partners.delivery', ...byCounty, values: { type: deliveryTypes, state: deliveryStates, failure: deliveryFailures } },

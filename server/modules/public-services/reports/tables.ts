@@ -1,5 +1,5 @@
 import { sources } from '#contract/public-services/reports'
-import { type TableDefinition, nodeReference, sql } from '#platform'
+import { type TableDefinition, nodeReference, sql, areaHistory } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -15,6 +15,7 @@ export const tables: TableDefinition[] = [
     references: {
       holder_id: nodeReference({ on: ['closed'], policy: 'follow', isLive: () => sql`t.is_open` }),
       unit_id: nodeReference({ on: ['closed'], policy: 'follow', isLive: () => sql`t.is_open` }),
+      area_code: areaHistory,
     },
   },
   {

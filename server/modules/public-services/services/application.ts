@@ -13,6 +13,7 @@ import { listCaseItems } from './lifeEvents.ts'
 import { recordMandateUse } from './mandates.ts'
 import { reissueCorrectedCertificate, applyTypoCorrection, assertOnlyTypo } from './correctTypos.ts'
 import { assertWithinRequestLimit } from './homeVisits.ts'
+import { recordStatedDeath } from './deaths.ts'
 
 /** Source: 民法典 17. */
 const adultAge = 18
@@ -200,6 +201,7 @@ export const applicationHooks: Partial<StepHooks> = {
     await recordMandateUse(...step)
     await assertOnlyTypo(...step)
     await reissueCorrectedCertificate(...step)
+    await recordStatedDeath(...step)
   },
 }
 

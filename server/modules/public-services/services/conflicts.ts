@@ -2,18 +2,19 @@
  * Checks a person's other cases before an office grants an application. It runs only on staff steps, so an applicant who enters another
  * person's identity number learns nothing.
  */
-import { findCasesOfPerson, type StepHooks, type CaseDetail } from '#modules/core/cases'
+import { findCasesOfPerson, type StepHooks, type CaseDetail, describeDeath } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
 import { domainError, type Context, type LocalizedText, advisoryLock, type RawBuilder, sql } from '#platform'
 import { type Answers, findCaseSubject, resolveTimeLimit } from '#procedures'
 import { findItem, findLifeEvent } from '#procedures/definitions'
 import { listUnmetConditions, pastProcedureCodeOf, procedureCodeOf } from '#procedures/services'
 import { addDays, dayOf } from '#rules'
+import { selectDeathIds } from '#modules/directory/persons'
 
 const isGranted = sql`k.state in ('GRANTED', 'AT_STATION', 'ISSUED', 'DELIVERED', 'KEPT', 'CHECKING', 'DOUBTED', 'CONFIRMED')`
 
 /** SQL condition: case `k` was granted, and its certificate was not revoked since. A closed case keeps its state when that happens. */
-const isInForce = sql`${isGranted}
+export const isInForce = sql`${isGranted}
   and not exists (select from certificates.edition e where e.county = k.county and e.case_id = k.id and e.state = 'TAKEN_BACK')`
 
 /** SQL condition: an imported past case with the result DONE. */
@@ -74,17 +75,20 @@ const otherBirthdayConflict = (numbers: string[]) =>
     'This applicant also applied for a child of this name with another birthday',
   )
 
-const listDeathCases = (ctx: Context, detail: CaseDetail, field = 'applicant'): Promise<string[]> =>
-  listOtherCaseNumbers(ctx, detail, field, sql`c.field = 'deceased' and ${isInForce}`)
-const deathConflict = (numbers: string[]): Conflict[] =>
-  caseConflict(numbers, '申请人已有身后事办理记录', 'The applicant is on record as deceased')
+/** Finds a recorded death of the person in a field. Cases are read directly too, because an upgrade adds earlier deaths over some hours. */
+async function listDeathConflicts(ctx: Context, detail: CaseDetail, field = 'applicant'): Promise<Conflict[]> {
+  const numbers = await listOtherCaseNumbers(ctx, detail, field, sql`c.field = 'deceased' and ${isInForce}`)
+  if (numbers.length > 0) return [{ keys: numbers, says: describeDeath(numbers) }]
+  const death = await ctx.find(selectDeathIds({ hashes: sql`array(${identityHashQuery(detail, field)})`, ids: sql`'{}'::uuid[]` }))
+  return death === undefined ? [] : [{ keys: [describeDeath([]).zh], says: describeDeath([]) }]
+}
 
 /** Lists the other cases that speak against a senior card: a valid card, or a recorded death. */
 export async function listSeniorCardConflicts(ctx: Context, detail: CaseDetail): Promise<LocalizedText[]> {
   const cards = await listOtherCaseNumbers(ctx, detail, 'person', sql`k.procedure = ${detail.procedure} and ${isInForce}`)
   return [
     ...caseConflict(cards, '申请人已持有优待证，遗失的可在原办件补发', 'The applicant already holds a card, which can be reissued if lost'),
-    ...deathConflict(await listDeathCases(ctx, detail, 'person')),
+    ...(await listDeathConflicts(ctx, detail, 'person')),
   ].map(({ says }) => says)
 }
 
@@ -108,7 +112,6 @@ export async function listWarnings(ctx: Context, detail: CaseDetail, isApplicant
   if (isApplicant) return unmet
   const { otherBirthday, otherApplicant } = await listSimilarChildCases(ctx, detail, sql`(k.closed_on is null or ${isGranted})`)
   const similar = [
-    ...deathConflict(await listDeathCases(ctx, detail)),
     ...otherBirthdayConflict(otherBirthday),
     ...caseConflict(otherApplicant, `另一办件的${otherApplicantNote.zh}`, `A similar case ${otherApplicantNote.en}`),
   ]
@@ -117,12 +120,9 @@ export async function listWarnings(ctx: Context, detail: CaseDetail, isApplicant
 
 /**
  * Finds the numbers of cases that conflict with a grant. `twins`: the same item was granted for the same child, deceased or applicant.
- * `deaths`: a death was certified for the applicant. `childDeaths`: the same for the child that a payment is for.
+ * `childDeaths`: a death was certified for the child that a payment is for.
  */
-export async function findConflictingCases(
-  ctx: Context,
-  detail: CaseDetail,
-): Promise<Record<'twins' | 'deaths' | 'childDeaths', string[]>> {
+export async function findConflictingCases(ctx: Context, detail: CaseDetail): Promise<Record<'twins' | 'childDeaths', string[]>> {
   const [field = ''] = findCaseSubject(detail.life.answers) ?? []
   for (const locked of field === 'childName' ? ['applicant', field] : [field]) await lockGrants(ctx, detail, locked)
   // Items that pay money have a longer look-back period. Other items conflict only if both cases were open at the same time.
@@ -133,22 +133,21 @@ export async function findConflictingCases(
   const isPast = sql`k.procedure = ${pastProcedureCodeOf(code)} and ${wasDone} and k.closed_on >= ${since}`
   const twins = await listOtherCaseNumbers(ctx, detail, field, sql`((${isDuplicate}) or (${isPast}))`)
   const ofApplicant = field === 'applicant' ? [] : await listOtherCaseNumbers(ctx, detail, 'applicant', isPast)
-  const deaths = await listDeathCases(ctx, detail)
   const isDeath = sql`k.procedure = 'service.death-certificate' and ${isInForce}`
   const childDeaths = pays && field === 'childName' ? await listOtherCaseNumbers(ctx, detail, field, isDeath) : []
-  return { twins: [...new Set([...twins, ...ofApplicant])], deaths, childDeaths }
+  return { twins: [...new Set([...twins, ...ofApplicant])], childDeaths }
 }
 
 async function listConflicts(ctx: Context, detail: CaseDetail): Promise<Conflict[]> {
   const unmet = listCaseUnmetConditions(ctx, detail).map((says) => ({ keys: [says.zh], says }))
   // Instant items are proofs and notices, which a person may need repeatedly.
-  if ('issue' in detail.defined.steps) return [...deathConflict(await listDeathCases(ctx, detail)), ...unmet]
-  const { twins, deaths, childDeaths } = await findConflictingCases(ctx, detail)
+  if ('issue' in detail.defined.steps) return [...(await listDeathConflicts(ctx, detail)), ...unmet]
+  const { twins, childDeaths } = await findConflictingCases(ctx, detail)
   const { otherBirthday, otherApplicant } = await listSimilarChildCases(ctx, detail, isGranted)
   const possible = twins.filter((number) => otherApplicant.includes(number))
   const certain = twins.filter((number) => !possible.includes(number))
   return [
-    ...deathConflict(deaths),
+    ...(await listDeathConflicts(ctx, detail)),
     ...caseConflict(
       childDeaths,
       '姓名和出生日期相同的儿童已有身后事办理记录',

@@ -11,6 +11,7 @@ import { homeVisitHooks, listHomeVisitTasks } from './homeVisits.ts'
 import { routes } from './routes.ts'
 import { seniorCardHooks } from './seniorCard.ts'
 import { startItemCache } from './versions.ts'
+import { deathsBackfill, revokedDeathsProjection } from './deaths.ts'
 
 export { assertManagesCatalogue, findStartDateFault, validateItems } from './amend.ts'
 export { getServiceReadiness } from './directory.ts'
@@ -38,7 +39,8 @@ export const services: Module = {
   ],
   whileOpen: startItemCache,
   handlers: routes,
-  projections: [lifeEventProjection],
+  projections: [lifeEventProjection, revokedDeathsProjection],
+  backfills: [deathsBackfill],
   tasks: listHomeVisitTasks,
   jobs: (appServices) => [advanceLifeEventsJob(appServices)],
   hooks: [

@@ -29,6 +29,10 @@ export const bookedStationReference: Reference = nodeReference({
   on: ['closed'],
   policy: 'end',
   isLive: () => isBooked,
+  describe: (count) => ({
+    zh: `${count}个预约将取消，并通知本人重新预约。`,
+    en: `Bookings (${count}) are cancelled, and the residents are told.`,
+  }),
   async run(ctx, { from, into }) {
     const bookings = await ctx.query(
       sql<{ county: string; id: string }>`select county, id from cases.case t where about_id = ${from.id} and ${isBooked}`,

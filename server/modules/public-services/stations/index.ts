@@ -1,9 +1,8 @@
 /** Service stations (服务站): the public station page, the counter queue, and the rules for appointments, inspections and stock. */
-import { areaWorkHook, findPlaces, successorOf } from '#modules/directory/agencies'
+import { findPlaces, successorOf } from '#modules/directory/agencies'
 import { caseStepsHook } from '#modules/core/cases'
 import * as contract from '#contract/public-services/stations'
 import { lazySeed, handle, type Module, nodeHistory } from '#platform'
-import { describeStationWork } from './areaWork.ts'
 import { appointmentHooks } from './booking.ts'
 import { cancelBookingJob, checkOpeningDaysJob, openingDaysProjection, bookedStationReference } from './closed.ts'
 import { inspectionHooks } from './inspecting.ts'
@@ -42,10 +41,6 @@ export const stations: Module = {
   projections: [openingDaysProjection],
   jobs: (services) => [cancelBookingJob(services), checkOpeningDaysJob],
   tasks: listLowStockTasks,
-  hooks: [
-    areaWorkHook.implement('stations', describeStationWork),
-    caseStepsHook.implement('appointment', appointmentHooks),
-    caseStepsHook.implement('inspection', inspectionHooks),
-  ],
+  hooks: [caseStepsHook.implement('appointment', appointmentHooks), caseStepsHook.implement('inspection', inspectionHooks)],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

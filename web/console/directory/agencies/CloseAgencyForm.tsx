@@ -1,8 +1,8 @@
 import { Button, Input } from 'antd'
 import { useState } from 'react'
-import { closeAgency } from '#contract/directory/agencies'
+import { closeAgency, previewClosing } from '#contract/directory/agencies'
 import { useT } from '../../../shared/i18n.ts'
-import { useAction } from '../../../shared/query.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { Field } from '../../ui/field/Field.tsx'
@@ -21,6 +21,7 @@ export function CloseAgencyForm({ agency: { id, name }, others }: { agency: Agen
   const t = useT()
   const closing = useAction(closeAgency)
   const [isConfirming, setConfirming] = useState(false)
+  const preview = useOperation(previewClosing, { params: { agencyId: id } }, { enabled: isConfirming })
   const [successorId, setSuccessorId] = useState('')
   const [source, setSource] = useState('')
   const [isTried, setTried] = useState(false)
@@ -49,6 +50,11 @@ export function CloseAgencyForm({ agency: { id, name }, others }: { agency: Agen
         <b>{t('console.agencies.closing', { name })}</b>
       </p>
       <p>{t('console.agencies.follows')}</p>
+      <ul className="effects points">
+        {preview.data?.effects.map((effect) => (
+          <li key={effect.zh}>{t(effect)}</li>
+        ))}
+      </ul>
       <Field label={t('console.agencies.successor')} error={isTried && successorId === '' ? t('console.agencies.noSuccessor') : undefined}>
         <NativeSelect
           value={successorId}

@@ -1,6 +1,6 @@
 /** Takes the `onDeparture` steps of open cases whose member has died, left the party or the province, or been suspended. */
 import { isOnRoster } from '#modules/directory/members'
-import { addJob, type Context, type Job, type Projection, type RawBuilder, type Services, sql } from '#platform'
+import { addJob, type Context, type Job, type RawBuilder, type Services, sql, type PersonReference, personReference } from '#platform'
 import { list } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { getProcedureDefinition, readCaseDetail } from '../caseDetail.ts'
@@ -51,14 +51,11 @@ async function queueDepartures(ctx: Context, filter: RawBuilder<unknown>): Promi
   for (const { county, id } of await listDueSteps(ctx, filter)) await addJob(ctx, 'cases.applyDeparture', { county, id })
 }
 
-export const departuresProjection: Projection = {
-  name: 'cases.followMembers',
-  listens: ['members.member.changed', 'members.member.transferred', 'members.member.removed'],
-  apply: (ctx, events) => queueDepartures(ctx, sql`c.member_id = any(${events.map(({ subjectId }) => subjectId)}::uuid[])`),
-  // Steps already taken are not undone.
-  async reset() {},
-  refills: true,
-}
+export const namedMemberReference: PersonReference = personReference({
+  on: 'left',
+  policy: 'end',
+  run: (ctx, { memberIds }) => queueDepartures(ctx, sql`c.member_id = any(${memberIds}::uuid[])`),
+})
 
 /** Nightly job for the cases that no event reports, such as work that is sent back to a member who has left since. */
 export const findDeparturesJob: Job = {

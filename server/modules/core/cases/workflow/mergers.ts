@@ -1,12 +1,14 @@
 /** Hands the cases of an ended organisation or agency to its successor, or else to its superior. */
 import { type Context, type NodeChange, nodeReference, type RawBuilder, type Reference, sql, type Node } from '#platform'
 import { procedures } from '#procedures/definitions'
-import { reassignToSuccessor } from './reassign.ts'
+import { reassignToSuccessor, moveTurns } from './reassign.ts'
 import { recheckCasesAt, recheckCasesBelow } from './recheck.ts'
 import { findStepHooks } from './stepHooks.ts'
 
 /** A confidential case may be about the successor, so the superior takes it. */
-const confidentialCodes = procedures.flatMap(({ code, sealed, confided }) => (sealed === true || confided !== undefined ? [code] : []))
+export const confidentialCodes = procedures.flatMap(({ code, sealed, confided }) =>
+  sealed === true || confided !== undefined ? [code] : [],
+)
 
 /** An election ends with its branch. */
 const notHandedOver = [...confidentialCodes, 'election']
@@ -24,13 +26,7 @@ export async function handOverCase(ctx: Context, { county, id }: { county: strin
   // Locks the case, as a step does.
   const { openedOn, isOwn } = await ctx.get(sql<{ openedOn: string; isOwn: boolean | null }>`
       select opened_on, organisation_id = ${from.id} as is_own from cases.case where county = ${county} and id = ${id} for update`)
-  const isOfCase = sql`county = ${county} and case_id = ${id}`
-  const turns = await ctx.query(sql<{ doneOn: string | null }>`
-      update cases.turn set node_id = ${into.id}, path = ${into.path},
-        first = first and not exists (select from cases.turn where ${isOfCase} and node_id = ${into.id} and first)
-      where ${isOfCase} and node_id = ${from.id} returning done_on`)
-  const event = { county, nodeId: into.id, path: into.path, subjectId: id }
-  if (turns.some(({ doneOn }) => doneOn === null)) ctx.emit({ ...event, type: 'cases.case.raised' })
+  await moveTurns(ctx, from.id, into, sql`county = ${county} and case_id = ${id}`)
   if (isOwn !== true) return
   await ctx.query(sql`
       update cases.case set organisation_id = ${into.id},
@@ -38,7 +34,7 @@ export async function handOverCase(ctx: Context, { county, id }: { county: strin
         shown_below = case when shown_below = ${from.path} then ${into.path} else shown_below end
       where county = ${county} and id = ${id}`)
   const countedAt = { county: from.county, organisationId: from.id, since: openedOn }
-  ctx.emit({ ...event, type: 'cases.owner.changed', data: { countedAt } })
+  ctx.emit({ type: 'cases.owner.changed', county, nodeId: into.id, path: into.path, subjectId: id, data: { countedAt } })
 }
 
 /** Moves the open cases that the branch owns or takes part in. */
@@ -76,5 +72,12 @@ export const officeReference: Reference = nodeReference(
   },
   { ...escalation, on: ['merged'], isLive: () => sql`${awaitsOnlyOwnOffice} and not ${isOpenExcept(confidentialCodes)}` },
   { ...escalation, on: ['dissolved'], isLive: () => sql`${awaitsOnlyOwnOffice} and ${isOpenExcept(['election'])}` },
-  { on: ['closed'], policy: 'follow', run: (ctx, { from }) => reassignToSuccessor(ctx, sql`g.id = ${from.id}`) },
+  {
+    on: ['closed'],
+    policy: 'follow',
+    isLive: () => sql`t.first and ${isOpenExcept(['appointment'])}`,
+    countBy: 'case_id',
+    what: { zh: '件未办结事项（时限不变）', en: 'open cases, with their deadlines' },
+    run: (ctx, { from }) => reassignToSuccessor(ctx, sql`g.id = ${from.id}`),
+  },
 )

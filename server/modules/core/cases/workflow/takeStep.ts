@@ -1,6 +1,6 @@
 /** Loads a case for an office with access checks, and validates a user's step before applying it. */
 import { isDeepStrictEqual } from 'node:util'
-import { findPlaces, isStaffed, withPredecessors } from '#modules/directory/agencies'
+import { findPlaces, isStaffed, withPredecessorIds } from '#modules/directory/agencies'
 import type { takeStep } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, hashOf, uuidFromHash, type Node, type Services, sql } from '#platform'
@@ -36,7 +36,7 @@ export async function readOfficeCase(
   const [turns, detail] = await allInOrder([
     ctx.query(sql<{ side: string; raised: boolean; isSelected: boolean; counters: string[] }>`
       select t.side, (t.raised and t.done_on is null) or (${standsIn}) as raised, not t.raised and t.stands_in_for is null as is_selected,
-        ${withPredecessors(sql`select ${node.id}::uuid`)} as counters from cases.turn t
+        ${withPredecessorIds(node.id)} as counters from cases.turn t
       where t.case_id = ${caseId} and t.county in (select k.county from cases.case k where k.id = ${caseId}) and t.node_id = ${node.id}`),
     readCaseDetail(ctx, services, sql`k.id = ${caseId} and ${hasTurn}`, lock),
   ])

@@ -21,7 +21,7 @@ const schemas: Record<string, [owner: keyof typeof owners, name: string, tables:
   provisions: ['party', '制度规则', 'provision=本级规则 confirmation=规则确认记录'],
   cascades: ['operator', '组织调整联动', 'pending=待复查的调整'],
   holidays: ['operator', '节假日', 'schedule=节假日安排'],
-  persons: ['operator', '自然人', 'person=自然人'],
+  persons: ['operator', '自然人', 'person=自然人 death=去世记录 deceased=去世人员的档案和账号 follow_up=去世后待处理的记录'],
   registers: ['services', '基础台账', 'entry=基础台账'],
   maps: ['governance', '地图', 'base=底图设置 boundary=区域边界'],
   members: ['party', '党员', 'member=党员基本信息 affiliation=党员组织关系 change=党员变动记录 rest=表决权暂停记录 tally=支部党员人数'],

@@ -144,7 +144,7 @@ test('a retired village hands over its staff, grids, cases and offline work, and
   const open = await clerk.open('mandate', mandateForm(), west)
   await submitTestReport(testApp.stranger, { areaCode: west })
   const change = { kind: 'RETIRE', areaCode: west, successorCode: east } as const
-  expect((await preview(change)).effects.map(({ zh }) => zh).join()).toMatch(/李站员.*1件未办结事项、1个网格.*西塘村党总支/)
+  expect((await preview(change)).effects.map(({ zh }) => zh).join()).toMatch(/李站员.*1条台账记录.*1件未办结事项.*西塘村党总支/)
   expect((await admin.refusal(putAreaChange, areaChangeRequest(topId, change))).code).toBe('AGREEMENT_NEEDED')
   await changeArea(admin, approver, topId, change)
   await testApp.catchUp()

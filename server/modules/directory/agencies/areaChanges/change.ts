@@ -3,18 +3,13 @@ import * as contract from '#contract/directory/directory'
 import type { BodyOf } from '#contract/operation'
 import { areaCodePrefix, findByCode, listCountyAreas } from '#modules/directory/areas'
 import { assertTopOrganisation, lockTree, type OpenWork } from '#modules/directory/organisations'
-import { type Context, DomainError, type LocalizedText, type Node, requireApproval, type Services, validationError } from '#platform'
+import { type Context, DomainError, type Node, requireApproval, type Services, validationError } from '#platform'
 import { dayOf } from '#rules'
 import { lockAgencies } from '../save.ts'
 import { getServedArea } from '../servedArea.ts'
 import { planConversion } from './convert.ts'
-import type { AreaChangePlan } from './plan.ts'
+import { type AreaChangePlan, joinSentences } from './plan.ts'
 import { planRetirement } from './retire.ts'
-
-const joinSentences = (sentences: readonly LocalizedText[]): LocalizedText => ({
-  zh: sentences.map(({ zh }) => zh).join(''),
-  en: sentences.map(({ en }) => en).join(' '),
-})
 
 /** @returns undefined if the change is already applied @throws DomainError INVALID */
 export async function planChange(

@@ -3,7 +3,7 @@ import type { Role } from '#contract/roles'
 import { findByCode, retireArea } from '#modules/directory/areas'
 import { applyCorrections, basicsOf, listSubtree } from '#modules/directory/organisations'
 import { type Context, type LocalizedText, movePostsAt, type Node, notifyAll, sql, validationError } from '#platform'
-import { handOverAgency } from '../close.ts'
+import { handOverAgency, listClosingEffects } from '../close.ts'
 import { findPlaces } from '../nodes.ts'
 import { agencyId } from '../seed.ts'
 import { type AreaChangeContext, type AreaChangePlan, areaWorkHook } from './plan.ts'
@@ -81,6 +81,8 @@ export async function planRetirement(request: AreaChangeContext, successorCode: 
       en: `${from.name} closes and its partner keys end. ${to.name} takes over.`,
     },
     staff.length > 0 && { zh: `${staffNames}的岗位转入${to.name}。`, en: `The posts of ${staffNames} move to ${to.name}.` },
+    ...(await listClosingEffects(ctx, from.id)),
+    { zh: '同名网格加上原村名后转入。', en: 'A grid whose name is taken moves too, with its village’s name.' },
     ...work.flatMap((each) => each.effects),
     organisations.length > 0 && {
       zh: `${organisationNames}的所在地改为${successor.shortName}。党组织的合并或隶属调整，请在“党组织设置与调整”中另行办理。`,

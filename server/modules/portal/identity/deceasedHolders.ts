@@ -1,0 +1,18 @@
+/** A post stays when an agency records its holder's death, because only a security administrator can end or hand over every post. */
+import { isOffice, roleNames } from '#contract/roles'
+import { type PersonReference, personReference, sql } from '#platform'
+
+export const postHolderReference: PersonReference = personReference({
+  on: 'died',
+  policy: 'ask',
+  isLive: sql`t.role = any(${roleNames.filter(isOffice)}::text[]) and coalesce(t.until_day >= platform.today(), true)`,
+  handlerIds: sql`array(select id from organisations.organisation where parent_id is null)`,
+  may: 'grant:post',
+  name: sql`(select name from platform.account where id = t.account_id)`,
+  task: ({ id, name }) => ({
+    title: { zh: `${name}已登记去世，其岗位尚未终止`, en: `${name} is on record as deceased, and still has a role` },
+    note: { zh: '请核实后终止或交接该岗位。', en: 'Check this, then end the role or hand it over.' },
+    act: { zh: '去处理', en: 'Handle' },
+    href: `/console/posts?post=${id}`,
+  }),
+})

@@ -1,0 +1,89 @@
+/** What a column does when the person whom it points at leaves a branch, dies or is erased. CONTRIBUTING.md shows how to declare one. */
+import type { Permission } from '#contract/roles'
+import type { Context } from '../db/context.ts'
+import type { RawBuilder } from '../db/database.ts'
+import type { Services } from '../module.ts'
+import type { Task } from '../operations/tasks.ts'
+
+/** Members whose records have changed. Not all of them have left. */
+export interface Departures {
+  memberIds: readonly string[]
+  /**
+   * SQL: a subquery with a row for each branch that one of them has left, for any reason: `county`, `organisation_id`, `member_id` and
+   * `left_on`, which is null if they have returned.
+   */
+  rows: RawBuilder<unknown>
+}
+
+export interface Death {
+  /** The ids of the person's member records, person records and accounts. */
+  ids: readonly string[]
+  identityHash: Buffer
+  /** The day on which the platform learnt of it, Asia/Shanghai. */
+  recordedOn: string
+}
+
+/** Updates the open records of members who have left. It must be idempotent. */
+export interface DepartureRule {
+  on: 'left'
+  policy: 'end'
+  run: (ctx: Context, departures: Departures) => Promise<unknown>
+}
+
+interface DeathRuleBase {
+  on: 'died'
+  /** SQL condition on row `t`: the rows that the rule is about. Default: all. */
+  isLive?: RawBuilder<boolean>
+  /** SQL: is row `t` this person's? Default: the column holds one of their ids, or the hash of their identity number. */
+  pointsAt?: (death: Death) => RawBuilder<boolean>
+}
+
+/** Keeps the rows, and gives their handler a task for as long as they are live. The table needs the column `id`. */
+export interface AskRule extends DeathRuleBase {
+  policy: 'ask'
+  /** SQL on row `t`: an array of the nodes that handle it. */
+  handlerIds: RawBuilder<string[]>
+  /** The posts at those nodes that get the task. */
+  may: Permission
+  /** SQL on row `t`: what the task calls it. It is read with the handler's rights. */
+  name: RawBuilder<string>
+  task: (row: { id: string; name: string; nodeId: string }) => Pick<Task, 'title' | 'note' | 'act' | 'href'>
+}
+
+export type DeathRule =
+  | AskRule
+  | (DeathRuleBase & { policy: 'end'; set: RawBuilder<unknown> })
+  /** @param isAffected SQL condition on row `t`. A death can be applied twice, so `run` must be idempotent. */
+  | (DeathRuleBase & {
+      policy: 'end'
+      run: (ctx: Context, services: Services, isAffected: RawBuilder<boolean>, death: Death) => Promise<unknown>
+    })
+
+/** Deletes the rows when the person has their table's data erased. The table's rule in the privacy module says with which request. */
+export interface ErasureRule {
+  on: 'erased'
+  policy: 'end'
+}
+
+export type PersonRule = DepartureRule | DeathRule | ErasureRule
+
+export interface PersonReference {
+  /** `person` is the id of a member, a person record or an account. `identity` is the keyed hash of an identity number. */
+  to: 'person' | 'identity'
+  rules: readonly PersonRule[]
+  /** Why it needs no rule. */
+  reason?: string
+}
+
+/** The id of a member, person record or account, with what happens to the row. */
+export const personReference = (...rules: PersonRule[]): PersonReference => ({ to: 'person', rules })
+/** The hash of an identity number, with what happens to the row when its holder dies. */
+export const identityReference = (...rules: DeathRule[]): PersonReference => ({ to: 'identity', rules })
+/** A person whom other code keeps right, or checks whenever the row is used. */
+export const personHandledBy = (reason: string): PersonReference => ({ to: 'person', rules: [], reason })
+/** The row records a past fact, such as who acted. */
+export const personHistory: PersonReference = personHandledBy('history')
+/** The person acts through a post, which is checked at each use. */
+export const postHolder: PersonReference = personHandledBy('acts through a post')
+/** The row belongs to this person alone, and an erasure deletes it. */
+export const ownData: PersonReference = personReference({ on: 'erased', policy: 'end' })
