@@ -117,8 +117,8 @@ export function useAsyncAction<In, Out>(work: (input: In) => Promise<Out>) {
     onSuccess: () => queries.invalidateQueries(),
     onError({ code }) {
       scrollToError()
-      // This error still created an approval request, so refetch.
-      return code === 'AGREEMENT_NEEDED' ? queries.invalidateQueries() : undefined
+      // The first error has created an approval request. After the second, the page shows what another user has saved.
+      return code === 'AGREEMENT_NEEDED' || code === 'STALE_VERSION' ? queries.invalidateQueries() : undefined
     },
     onSettled: (_done, _problem, _input, restoreFocus) => restoreFocus?.(),
   })

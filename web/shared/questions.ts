@@ -68,9 +68,30 @@ export interface FormState<Value> {
   change: (part: Partial<Value>) => void
 }
 
-export function useFormValues<Value extends object>(initial: Value | (() => Value)): FormState<Value> {
-  const [value, setValue] = useState(initial)
-  return { value, change: (part) => setValue((current) => ({ ...current, ...part })) }
+/** A form's values, with what is needed to resolve a conflict with another user's edit. A stored record's values include its `version`. */
+export interface Edit<Value> extends FormState<Value> {
+  /** The stored values that the user started from; undefined if they are not known. */
+  base: Value | undefined
+  /** The stored values as last loaded. */
+  saved: Value
+  /** Continues with these values, as an edit of `base`. */
+  rebase: (value: Value, base: Value) => void
+}
+
+/** @param saved the values to start with. Pass the latest that are loaded, so that a conflict can show them; a function is called once. */
+export function useFormValues<Value extends object>(saved: Value | (() => Value)): Edit<Value> {
+  const [base, setBase] = useState(saved)
+  const [value, setValue] = useState(base)
+  return {
+    value,
+    change: (part) => setValue((current) => ({ ...current, ...part })),
+    base,
+    saved: typeof saved === 'function' ? base : saved,
+    rebase(nextValue, nextBase) {
+      setValue(nextValue)
+      setBase(nextBase)
+    },
+  }
 }
 
 /** Returns functions that edit a list of form rows. */

@@ -2,10 +2,11 @@
 import type { ReactNode } from 'react'
 import type { Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
-import { type FormState, errorPathsOf, type Questions } from '../../shared/questions.ts'
+import { type FormState, errorPathsOf, type Questions, type Edit } from '../../shared/questions.ts'
 import { Fields } from './form/Fields.tsx'
 import { BottomSheet } from './BottomSheet.tsx'
 import { ErrorMessage } from './ErrorMessage.tsx'
+import { type ConflictLabels, EditConflict } from '../../shared/form/EditConflict.tsx'
 
 interface FormSheetProps<Value> {
   title: string
@@ -16,7 +17,10 @@ interface FormSheetProps<Value> {
   busy: boolean
   problem: Problem | null
   fields?: Questions<Value>
-  answers?: FormState<Value>
+  /** Pass the result of `useFormValues` to have a conflict with another user's edit shown and merged. */
+  answers?: FormState<Value> | Edit<Value>
+  /** Words the values that `children` edit, in such a conflict. */
+  conflictLabels?: ConflictLabels<Value>
   /** Error paths of fields in `children`, which display their own errors. */
   errorFields?: readonly string[]
   onSend: () => Promise<unknown>
@@ -35,6 +39,7 @@ export function FormSheet<Value extends object>(props: FormSheetProps<Value>) {
     problem,
     fields = {},
     answers,
+    conflictLabels,
     errorFields = [],
     onSend,
     onClose,
@@ -54,6 +59,7 @@ export function FormSheet<Value extends object>(props: FormSheetProps<Value>) {
       </BottomSheet>
     )
   }
+  const error = <ErrorMessage problem={problem} except={[...errorFields, ...errorPathsOf(fields)]} />
   return (
     <BottomSheet title={title} onClose={onClose}>
       <form
@@ -65,7 +71,13 @@ export function FormSheet<Value extends object>(props: FormSheetProps<Value>) {
       >
         {children}
         {answers && <Fields {...answers} fields={fields} error={(name) => problem?.of(`body.${name}`)} />}
-        <ErrorMessage problem={problem} except={[...errorFields, ...errorPathsOf(fields)]} />
+        {answers && 'rebase' in answers ? (
+          <EditConflict edit={answers} labels={{ ...fields, ...conflictLabels }} problem={problem}>
+            {error}
+          </EditConflict>
+        ) : (
+          error
+        )}
         <button type="submit" className={`button wide${danger ? ' danger-fill' : ''}`} disabled={busy || !ready}>
           {submitLabel}
         </button>

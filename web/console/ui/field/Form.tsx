@@ -4,17 +4,16 @@
  */
 import { Form as AntForm, Button } from 'antd'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { same } from '#contract/portal/merge'
 import type { Problem } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { optionLabel, errorPathsOf, type Question, type Questions } from '../../../shared/questions.ts'
+import { errorPathsOf, type Questions } from '../../../shared/questions.ts'
 import { useToast } from '../toast.tsx'
 import { Fields } from '../form/Fields.tsx'
-import { ConflictTable } from '../list/ConflictTable.tsx'
 import { ConfirmPanel } from './ConfirmPanel.tsx'
 import type { Draft } from './draft.ts'
 import { FormError } from './FormError.tsx'
 import { useSaveKey } from './keyboard.ts'
+import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
 
 type FieldLabels<Value> = { readonly [Name in keyof Value]?: string }
 
@@ -38,8 +37,10 @@ interface FormProps<Value, Result> {
   follows?: readonly (string | false)[]
   /** Confirmation text for an irreversible action. If set, the user must confirm before the form submits. */
   sure?: string | false | undefined
-  /** Loads the stored values after a STALE_VERSION error. The form then shows both versions, and the user chooses one. */
+  /** Loads the stored values after a STALE_VERSION error. Only for a draft whose saved values do not follow a query. */
   readAgain?: () => Promise<Value>
+  /** Words the values of custom fields in a conflict with another user's edit. */
+  conflictLabels?: ConflictLabels<Value>
   /** Closes the form. Omit it for a form that is always open. */
   onLeave?: () => void
   /**
@@ -69,6 +70,7 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
     follows = [],
     sure = false,
     readAgain,
+    conflictLabels,
     onLeave,
     renderMore,
     afterAsking,
@@ -80,9 +82,7 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
   const formRef = useRef<HTMLFormElement>(null)
   const [isConfirming, setConfirming] = useState(false)
   const [newer, setNewer] = useState<Value | null>(null)
-  const { busy } = action
-  const isStale = action.problem?.code === 'STALE_VERSION' && readAgain !== undefined
-  const problem = isStale ? null : action.problem
+  const { busy, problem } = action
   const isWaiting = problem?.code === 'AGREEMENT_NEEDED'
   const groups = Array.isArray(fields)
     ? (fields as readonly { title: string; fields: Questions<Value> }[])
@@ -97,7 +97,7 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
   }, [problem])
 
   function send(overrides: Partial<Value> = {}) {
-    if (!ready || busy || newer !== null || formRef.current?.reportValidity() === false) return
+    if (!ready || busy || formRef.current?.reportValidity() === false) return
     if (sure === false) void run(overrides)
     else setConfirming(true)
   }
@@ -148,18 +148,6 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
       onFinish={() => send()}
       noValidate
     >
-      {newer !== null && (
-        <FormConflict
-          fields={Object.assign({}, ...groups.map((group) => group.fields)) as Questions<Value>}
-          below={toldBelow}
-          mine={draft.value}
-          theirs={newer}
-          onChoose={(chosen) => {
-            draft.set({ ...chosen, version: (newer as { version?: number }).version })
-            setNewer(null)
-          }}
-        />
-      )}
       {groups.map((group) => (
         <fieldset key={group.title}>
           {group.title !== '' && <legend>{group.title}</legend>}
@@ -173,10 +161,16 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
           <ul className="effects points">{follows.map((sentence) => sentence !== false && <li key={sentence}>{sentence}</li>)}</ul>
         </section>
       )}
-      <FormError
+      <EditConflict
+        edit={{ ...draft, saved: newer ?? draft.saved }}
+        labels={Object.assign({}, ...groups.map((group) => group.fields), toldBelow, conflictLabels) as ConflictLabels<Value>}
         problem={problem}
-        except={[...Object.keys(toldBelow).map((name) => `body.${name}`), ...groups.flatMap((group) => errorPathsOf(group.fields))]}
-      />
+      >
+        <FormError
+          problem={problem}
+          except={[...Object.keys(toldBelow).map((name) => `body.${name}`), ...groups.flatMap((group) => errorPathsOf(group.fields))]}
+        />
+      </EditConflict>
       {isConfirming && ready && sure !== false ? (
         <ConfirmPanel
           label={label ?? submitLabel}
@@ -190,7 +184,7 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
         </ConfirmPanel>
       ) : (
         <div className="buttons sticky">
-          <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={!ready || newer !== null}>
+          <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={!ready}>
             {sure === false ? submitLabel : `${label ?? submitLabel}…`}
           </Button>
           {renderMore?.(send)}
@@ -200,36 +194,4 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
       )}
     </AntForm>
   )
-}
-
-interface FormConflictProps<Value> {
-  fields: Questions<Value>
-  below: FieldLabels<Value>
-  mine: Value
-  theirs: Value
-  onChoose: (chosen: Value) => void
-}
-
-/** Compares the user's values with those that another user has saved. */
-function FormConflict<Value extends object>({ fields: asks, below, mine, theirs, onChoose }: FormConflictProps<Value>) {
-  const t = useT()
-  /** Formats a value for display. An object from a custom field is shown by its name, title and text. */
-  function formatValue(answer: unknown, question?: Question<Value>): string {
-    if (typeof answer === 'boolean') return t(answer ? 'console.yes' : 'console.no')
-    if (Array.isArray(answer)) return answer.map((each) => formatValue(each)).join('\n')
-    if (typeof answer === 'object' && answer !== null) {
-      const { name, title, text } = answer as { name?: string; title?: string; text?: string }
-      return [name, title, text].filter(Boolean).join('\n')
-    }
-    if (typeof answer !== 'string' || answer === '') return ''
-    return question?.type === 'one of' ? optionLabel(question, answer) : answer
-  }
-  const fields = Object.entries<Question<Value> | string | false | undefined>({ ...asks, ...below }).flatMap(([key, definition]) => {
-    if (!definition) return []
-    const [name, question] = typeof definition === 'string' ? [definition] : [definition.label, definition]
-    const [localText, storedText] = [mine, theirs].map((of) => formatValue(of[key as keyof Value], question)) as [string, string]
-    const isSame = localText === storedText && (question !== undefined || same(mine[key as keyof Value], theirs[key as keyof Value]))
-    return isSame ? [] : [{ key, name, mine: localText, theirs: storedText }]
-  })
-  return <ConflictTable fields={fields} onKeepMine={() => onChoose(mine)} onTake={() => onChoose(theirs)} />
 }

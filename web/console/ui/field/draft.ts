@@ -1,6 +1,7 @@
 /** Form drafts in sessionStorage. A draft survives a reload of the tab and stays until the server confirms the save. */
 import { useRef, useState } from 'react'
 import { newId } from '../../../shared/device.ts'
+import type { Edit } from '../../../shared/questions.ts'
 
 const prefix = 'yigongli.draft.'
 
@@ -59,8 +60,7 @@ export function clearAllDrafts(): void {
   }
 }
 
-export interface Draft<Value> {
-  value: Value
+export interface Draft<Value> extends Edit<Value> {
   /** True if there are unsaved changes. */
   changed: boolean
   set: (next: Value) => void
@@ -84,12 +84,25 @@ export function useDraft<Value extends object>(name: string, saved: Value, secre
     return stored === null ? null : { ...saved, ...stored }
   })
   const latest = useRef(draft)
+  const [base, setBase] = useState(() => {
+    const stored = loadDraft(`base.${name}`) as Partial<Value> | null
+    return stored === null ? undefined : { ...saved, ...stored }
+  })
+
+  function store(key: string, value: Value | null): void {
+    storeDraft(key, value && Object.fromEntries(Object.entries(value).filter(([field]) => !secret.includes(field as keyof Value))))
+  }
+
+  function updateBase(next: Value | null): void {
+    store(`base.${name}`, next)
+    setBase(next ?? undefined)
+  }
 
   /** Writes synchronously and not in an effect. Otherwise a page that closes on save would leave its draft behind. */
   function update(next: Value | null): void {
+    if (next === null || latest.current === null) updateBase(next && saved)
     latest.current = next
-    const storable = Object.entries(next ?? {}).filter(([field]) => !secret.includes(field as keyof Value))
-    storeDraft(name, next === null ? null : Object.fromEntries(storable))
+    store(name, next)
     if (next === null) releaseNewId(name)
     setDraft(next)
   }
@@ -97,6 +110,12 @@ export function useDraft<Value extends object>(name: string, saved: Value, secre
   return {
     value: draft ?? saved,
     changed: draft !== null,
+    base,
+    saved,
+    rebase(value, nextBase) {
+      update(value)
+      updateBase(nextBase)
+    },
     set: update,
     change(part) {
       const current = latest.current ?? saved

@@ -8,14 +8,14 @@ import { NumberField } from '../../../ui/field/NumberField.tsx'
 
 interface BoundsFormProps {
   organisationId: string
-  area: { name: string; bounds: Bounds }
+  area: { name: string; bounds: Bounds; boundsVersion: number }
   onClose: () => void
 }
 
 export function BoundsForm({ organisationId, area, onClose }: BoundsFormProps) {
   const t = useT()
   const saving = useAction(putServedBounds)
-  const draft = useDraft('served-bounds', area.bounds)
+  const draft = useDraft('served-bounds', { ...area.bounds, version: area.boundsVersion })
   const edge = (side: keyof Bounds) => ({
     type: 'own' as const,
     label: t(`directory.bounds.${side}`),

@@ -1,6 +1,6 @@
 import { nameOfField } from '#contract/portal/sync'
 import { useLocalize } from '../../../../shared/i18n.ts'
-import { ConflictTable } from '../../../ui/list/ConflictTable.tsx'
+import { ConflictTable } from '../../../../shared/form/ConflictTable.tsx'
 
 /** Display text for each field of a request body. */
 export type FieldTexts<Body> = Readonly<Record<keyof Body, string>>

@@ -1,0 +1,65 @@
+import { useLayoutEffect, useRef } from 'react'
+import { useT } from '../i18n.ts'
+import './conflictTable.css'
+import './translations.ts'
+
+export interface ConflictRow {
+  key: string
+  name: string
+  /** Null if the user has not changed the field. */
+  mine: string | null
+  theirs: string
+}
+
+interface ConflictTableProps {
+  /** The fields that differ, each with its label and both values as display text. */
+  fields: readonly ConflictRow[]
+  onKeepMine: () => void
+  onTake: () => void
+}
+
+/** Shows an edit conflict side by side, on the phone and the console. Nothing is overwritten until the user has chosen and saved again. */
+export function ConflictTable({ fields, onKeepMine, onTake }: ConflictTableProps) {
+  const t = useT()
+  const section = useRef<HTMLElement>(null)
+  useLayoutEffect(() => section.current?.focus(), [])
+  const mustChoose = fields.some(({ mine }) => mine !== null)
+  return (
+    <section className="conflict" role="alert" tabIndex={-1} ref={section}>
+      <p>
+        <b>{t('formFields.conflict.title')}</b>{' '}
+        {t(`formFields.conflict.${mustChoose ? 'choose' : fields.length > 0 ? 'separate' : 'same'}`)}
+      </p>
+      {fields.length > 0 && (
+        <table aria-label={t('formFields.conflict.title')}>
+          <thead>
+            <tr>
+              <th scope="col">{t('formFields.conflict.field')}</th>
+              <th scope="col">{t('formFields.conflict.mine')}</th>
+              <th scope="col">{t('formFields.conflict.theirs')}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {fields.map(({ key, name, mine, theirs }) => (
+              <tr key={key}>
+                <th scope="row">{name}</th>
+                <td>{mine === null ? <span className="quiet">{t('formFields.conflict.untouched')}</span> : mine || '—'}</td>
+                <td>{theirs || '—'}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      <div className="conflict-choices">
+        <button type="button" className="button outline" onClick={onKeepMine}>
+          {t(`formFields.conflict.${mustChoose ? 'keepMine' : 'merge'}`)}
+        </button>
+        {mustChoose && (
+          <button type="button" className="button outline" onClick={onTake}>
+            {t('formFields.conflict.take')}
+          </button>
+        )}
+      </div>
+    </section>
+  )
+}
