@@ -5,12 +5,21 @@ import type { Operation, ReturnsOf } from '#contract/operation'
 import { deviceId, loadLocal } from './device.ts'
 import { currentLanguage, translate } from './i18n.ts'
 
+/** A page must say which version it replaces, although the API lets a program leave that out. It is undefined for a new record. */
+type WithVersion<Body> = Body extends unknown
+  ? string extends keyof Body
+    ? Body
+    : 'version' extends keyof Body
+      ? Body & { version: Body['version'] }
+      : Body
+  : never
+
 /** An operation's input. Only the parts that the operation declares are required. */
 export type Input<O> =
   O extends Operation<infer P, infer Q, infer B, infer _R>
     ? (z.ZodType extends P ? unknown : { params: z.input<P> }) &
         (z.ZodType extends Q ? unknown : { query?: z.input<Q> }) &
-        (z.ZodType extends B ? { body?: Blob } : { body: z.input<B> }) & {
+        (z.ZodType extends B ? { body?: Blob } : { body: WithVersion<z.input<B>> }) & {
           /** The reason for accessing the data. It is stored in the audit log. */
           purpose?: string
           /** The secret that grants access to the requested record. */
