@@ -129,4 +129,5 @@ export {
   prefillSourcesOf,
 } from './forms/design.ts'
 export { checkDesign, type DesignFault } from './forms/checkDesign.ts'
+export { listRewordings, type Rewording, wordingOf } from './forms/rewording.ts'
 export { listFormTemplates } from './forms/templates.ts'

@@ -2922,6 +2922,7 @@ declare module './platform/db/rows.ts' {
       times: number | null
       publishedAt: string
       releasedAt: string | null
+      sameMeaning: string[] | null
     }
     'knowledge.document': {
       id: string

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { acting, browsing } from '../core/cases.ts'
 import { operation } from '../operation.ts'
-import { Day, Done, Id, idParams, Moment, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+import { Day, Done, Id, idParams, Moment, page, PageQuery, Sentence, text, Version, optionalVersion, line } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Collection, Design, designFieldTypes, formAudiences } from './formDesign.ts'
 
@@ -43,6 +43,8 @@ const OfficeForm = FormRow.extend({
   /** The draft. Respondents see it only after it is published. */
   design: Design,
   revision: Version,
+  /** For `putFormStatus`. */
+  statusVersion: Version,
   hasUnpublishedChanges: z.boolean(),
   mayReadReplies: z.boolean(),
   /** Oldest first. `request` is the burden approval of a collection, an `info-request` case. */
@@ -52,6 +54,8 @@ const OfficeForm = FormRow.extend({
       design: Design,
       publishedAt: Moment,
       collection: Collection.nullable(),
+      /** As given to `publishForm`. Null if the version is older than that question. */
+      sameMeaning: z.array(z.string()).nullable(),
       request: z.object({ caseId: Id, state: z.string(), stateWords: Sentence }).nullable(),
     }),
   ),
@@ -79,8 +83,11 @@ const Reply = ReplyRow.extend({
   revision: Version,
   mayEdit: z.boolean(),
   mayWithdraw: z.boolean(),
-  /** The newer version in which the sender corrects it, with the known values of its new fields. Null if its approvals differ. */
-  upgrade: z.object({ version: z.int(), design: Design, prefilled: Answers }).nullable(),
+  /**
+   * The newer version in which the sender corrects it, with the known values of its new fields, and the fields whose meaning has changed.
+   * Null if its approvals differ.
+   */
+  upgrade: z.object({ version: z.int(), design: Design, prefilled: Answers, changedKeys: z.array(z.string()) }).nullable(),
   /** Who returned, rejected or finally approved it. */
   decision: z.object({ by: z.string(), on: Day, opinion: z.string() }).nullable(),
   /** The approval is a `form-approval` case with the id of the reply. */
@@ -150,7 +157,18 @@ export const publishForm = operation({
   summary: { zh: '发布表单新版本', en: 'Publish the draft as a new version' },
   access: acting,
   params: formParams,
-  body: z.strictObject({ revision: Version, closesOn: Day.nullable().optional(), collection: Collection.optional() }),
+  body: z.strictObject({
+    revision: Version,
+    closesOn: Day.nullable().optional(),
+    collection: Collection.optional(),
+    sameMeaning: z
+      .array(line(130))
+      .max(5000)
+      .optional()
+      .describe(
+        'The reworded fields, columns and options whose meaning is unchanged, as keys joined by dots, such as `gifts.rice`. Earlier answers to any other reworded item are totalled apart.',
+      ),
+  }),
   returns: OfficeForm,
   fails: ['NOT_FOUND', 'STALE_VERSION', 'WRONG_STATE'],
 })
@@ -163,9 +181,9 @@ export const putFormStatus = operation({
   summary: { zh: '停止或恢复收集，设置截止日期', en: 'Close or reopen a form, or set its closing date' },
   access: acting,
   params: formParams,
-  body: z.strictObject({ open: z.boolean(), closesOn: Day.nullable().optional() }),
+  body: z.strictObject({ open: z.boolean(), closesOn: Day.nullable().optional(), ...optionalVersion }),
   returns: OfficeForm,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const getRequestedForm = operation({

@@ -7,7 +7,7 @@ type ConditionTest = 'IS' | 'IS_NOT' | 'AT_LEAST' | 'AT_MOST'
 type PrefillSource = 'NAME' | 'PHONE' | 'ORGANISATION' | 'SECRETARY' | 'MEMBER_COUNT' | 'TODAY'
 
 export interface DesignColumn {
-  /** Identifies the answer in every version, so totals survive a new label. */
+  /** Identifies the answer in every version, so that totals can follow it. */
   key: string
   label: string
   type: FieldType

@@ -56,6 +56,7 @@ export async function requestCollection(
   node: Node,
   { id: formId, design, versions, live }: FormWithVersions,
   collection: CollectionInput | undefined,
+  sameMeaning: string[],
 ): Promise<void> {
   const { title, fields } = design
   if (collection === undefined)
@@ -74,7 +75,9 @@ export async function requestCollection(
   const isPastLastDueDate = passed > 0 && nextOn > collection.until
   const firstOn = isPastLastDueDate ? dayOf(ctx.now) : nextOn
   // The case reads this row as it opens.
-  await ctx.query(insert('forms.version', { formId, version: versions.length + 1, design, publishedAt: ctx.now, collection, requestId }))
+  await ctx.query(
+    insert('forms.version', { formId, version: versions.length + 1, design, publishedAt: ctx.now, collection, requestId, sameMeaning }),
+  )
   try {
     const { entries } = await services.perform(ctx, openCase, ctx.caller, {
       params: { organisationId: node.id, caseId: requestId },

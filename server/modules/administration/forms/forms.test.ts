@@ -1,6 +1,6 @@
 /** Designs, versions, replies, totals and anonymous surveys. */
 import { randomUUID } from 'node:crypto'
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test, describe } from 'vitest'
 import * as contract from '#contract/administration/forms'
 import { putAct } from '#contract/portal/sync'
 import { loadExceljs, setClock, sql } from '#platform'
@@ -9,6 +9,7 @@ import { dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp, resetClock } from '#test-app'
 import { designOf, publish, replyTo, saveDraft, visitsField } from '../../../test/drivers/forms.ts'
 import { type Desk, deskAt, deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let county: Desk
@@ -110,6 +111,81 @@ test.each<[string, unknown]>([
   ])
 })
 
+describe('after options are retyped and a unit is changed', () => {
+  const mood = (label: string): DesignField => ({
+    key: 'mood',
+    type: 'SINGLE',
+    label: '评价',
+    required: false,
+    options: [
+      { key: 'a', label },
+      { key: 'b', label: '一般' },
+    ],
+  })
+  const amount = (label: string): DesignField => ({ key: 'amount', type: 'NUMBER', label, required: false })
+  const designWith = (option: string, label: string) =>
+    designOf({ repeatable: true, fields: [mood(option), amount(label), { ...table, columns: [amount(label)] }] })
+  const answers = (value: number) => ({ mood: 'a', amount: value, groups: [{ amount: value }] })
+
+  async function publishBoth() {
+    const { id, params } = await publish(county, designWith('不满意', '金额（元）'))
+    const old = await member.call(contract.putReply, replyTo(id, answers(5000)))
+    await publish(county, designWith('满意', '金额（万元）'), { formId: id })
+    await member.call(contract.putReply, replyTo(id, answers(2), { version: 2 }))
+    const readTotals = async () =>
+      (await county.person.call(contract.getTotals, { params, query: {} })).fields
+        .flatMap((field) => [field, ...field.columns, ...field.options])
+        .flatMap(({ label, versionNote, ...total }) => {
+          const value = 'count' in total ? total.count : total.numbers?.sum
+          return value ? [[label, versionNote?.zh, value].filter(Boolean).join(' ')] : []
+        })
+    return { id, params, old, readTotals }
+  }
+
+  test('earlier answers keep their meaning in totals, the export and a correction', async () => {
+    const { params, old, readTotals } = await publishBoth()
+    const [now, before] = ['金额（万元） 第2版新增 2', '金额（元） 旧版本 5000']
+    expect(await readTotals()).toEqual(['满意 第2版新增 1', '不满意 旧版本 1', now, now, before, before])
+    const { body } = await county.person.ask(contract.exportReplies, { params, query: {} })
+    const sheet = (await new (loadExceljs().Workbook)().xlsx.load(body as ArrayBuffer)).getWorksheet('明细')
+    const last = sheet?.columnCount ?? 0
+    expect([1, 2, 3].map((row) => [last - 3, last - 2, last].map((column) => sheet?.getCell(row, column).value))).toEqual([
+      ['评价', '金额（万元）（第2版新增）', '金额（元）（旧版本）'],
+      ['不满意', null, 5000],
+      ['满意', 2, null],
+    ])
+    expect((await member.call(contract.getReply, { params: { replyId: old.id } })).upgrade?.changedKeys).toEqual([
+      'mood',
+      'amount',
+      'groups',
+    ])
+  })
+
+  test('the office can say afterwards that a meaning stayed, and a wording that returns has its earlier answers again', async () => {
+    const { id, readTotals } = await publishBoth()
+    await publish(county, designWith('满意', '金额（万元）'), { formId: id, sameMeaning: ['mood.a'] })
+    expect(await readTotals()).toContain('满意 2')
+    await publish(county, designWith('满意', '金额（元）'), { formId: id })
+    await member.call(contract.putReply, replyTo(id, { amount: 1 }, { version: 3 }))
+    expect(await readTotals()).toEqual(expect.arrayContaining([expect.stringMatching(/^金额（元）.* 5001$/), '金额（万元） 旧版本 2']))
+  })
+
+  test('in a version of an earlier release, the totals stay and name the former words', async () => {
+    const { id, readTotals } = await publishBoth()
+    await testApp.inside((ctx) => ctx.query(sql`update forms.version set same_meaning = null where form_id = ${id}`))
+    expect(await readTotals()).toContain('满意 曾为“不满意” 2')
+  })
+})
+
+test('a closing date does not overwrite the one that a colleague has set', async () => {
+  const { params } = await publish(county, designOf())
+  await expectNoLostUpdate({
+    readVersion: async () => (await county.person.call(contract.getForm, { params })).statusVersion,
+    save: (which, version) =>
+      county.person.ask(contract.putFormStatus, { params, body: { open: true, closesOn: `219${which}-01-01`, version } }),
+  })
+})
+
 test('a new version leaves earlier replies as they are, and totals and export cover both', async () => {
   const first = designOf({ repeatable: true, fields: [visitsField, gifts, table, note] })
   const { id, params } = await publish(county, first)
@@ -132,14 +208,14 @@ test('a new version leaves earlier replies as they are, and totals and export co
       },
     ],
   }
-  await publish(county, second, { formId: id })
+  await publish(county, second, { formId: id, sameMeaning: ['visits', 'gifts.rice'] })
   expect((await publish(county, second, { formId: id })).liveVersion).toBe(2)
   await member.call(contract.putReply, replyTo(id, { visits: 0.2, gifts: ['rice'] }, { version: 2 }))
   const mistaken = await member.call(contract.putReply, replyTo(id, { visits: 99 }, { version: 2 }))
   await member.call(contract.withdrawReply, { params: { replyId: mistaken.id } })
   expect(await member.call(contract.getReply, { params: { replyId: old.id } })).toEqual({
     ...old,
-    upgrade: { version: 2, design: second, prefilled: {} },
+    upgrade: { version: 2, design: second, prefilled: {}, changedKeys: [] },
   })
   expect(await county.person.call(contract.getTotals, { params, query: {} })).toMatchObject({
     counted: 2,

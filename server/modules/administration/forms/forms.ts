@@ -18,6 +18,8 @@ import {
   type Services,
   sql,
   validationError,
+  assertUnchanged,
+  versionOf,
 } from '#platform'
 import { checkDesign } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
@@ -65,6 +67,8 @@ const lockOwnForm = (ctx: Context, node: Node, id: string): Promise<FormWithVers
 export const mayReadReplies = ({ role, node }: Post, { live, nodeId }: FormWithVersions): boolean =>
   holds(role, live?.design.sensitive === true ? 'decide:case' : 'take:case', node.id === nodeId)
 
+const statusOf = ({ closedAt, closesOn }: StoredForm) => ({ open: closedAt === null, closesOn })
+
 /** @throws DomainError NOT_FOUND */
 export async function getForm(ctx: Context, node: Node, id: string): Promise<OfficeForm> {
   const form = await getOwnForm(ctx, node, id)
@@ -73,11 +77,19 @@ export async function getForm(ctx: Context, node: Node, id: string): Promise<Off
     ...(await ctx.get(selectRows(sql`f.id = ${id}`))),
     design: form.design,
     revision: form.revision,
+    statusVersion: versionOf(statusOf(form)),
     hasUnpublishedChanges: !isDeepStrictEqual(form.design, latest?.design),
     mayReadReplies: mayReadReplies(ctx.post, form),
-    versions: form.versions.map(({ version, design, publishedAt, collection, requestId: caseId, requestState: state }) => {
+    versions: form.versions.map(({ version, design, publishedAt, collection, sameMeaning, requestId: caseId, requestState: state }) => {
       const stateWords = findProcedure('info-request')?.states[state ?? '']?.words
-      return { version, design, publishedAt, collection, request: caseId && state && stateWords ? { caseId, state, stateWords } : null }
+      return {
+        version,
+        design,
+        publishedAt,
+        collection,
+        sameMeaning,
+        request: caseId && state && stateWords ? { caseId, state, stateWords } : null,
+      }
     }),
   }
 }
@@ -173,11 +185,17 @@ export async function publishForm(
   assertPublishable(form, node)
   const { design, versions } = form
   const unchanged = versions.slice(-1).find((last) => isDeepStrictEqual(last.design, design))
-  const row = { formId: id, version: versions.length + 1, design, publishedAt: ctx.now }
+  const sameMeaning = input.sameMeaning ?? unchanged?.sameMeaning ?? []
+  const row = { formId: id, version: versions.length + 1, design, publishedAt: ctx.now, sameMeaning }
+  // Publishing the same draft again corrects the answer about its meaning.
+  if (unchanged !== undefined && input.sameMeaning !== undefined)
+    await ctx.query(
+      sql`update forms.version set same_meaning = ${sameMeaning}::text[] where form_id = ${id} and design = ${JSON.stringify(design)}::jsonb`,
+    )
   const unreleased = versions.filter(({ releasedAt }) => releasedAt === null)
   if (design.audience === 'COLLECTION') {
     if (unchanged !== undefined && hasOpenRequest(unchanged) && isDeepStrictEqual(unchanged.collection, input.collection)) return
-    await requestCollection(ctx, services, node, form, input.collection)
+    await requestCollection(ctx, services, node, form, input.collection, sameMeaning)
   } else {
     if (unchanged === undefined) await ctx.query(insert('forms.version', { ...row, releasedAt: ctx.now }))
     await openForm(ctx, form, (unchanged ?? row).version, input.closesOn)
@@ -186,15 +204,17 @@ export async function publishForm(
   ctx.happened('forms.form.published', node, id)
 }
 
-/** @throws DomainError NOT_FOUND, INVALID; WRONG_STATE on opening a draft or a collection */
+/** @throws DomainError NOT_FOUND, INVALID, STALE_VERSION; WRONG_STATE on opening a draft or a collection */
 export async function putFormStatus(
   ctx: Context,
   services: Services,
   node: Node,
   id: string,
-  { open, closesOn }: BodyOf<typeof contract.putFormStatus>,
+  { open, closesOn, version }: BodyOf<typeof contract.putFormStatus>,
 ): Promise<void> {
   const form = await lockOwnForm(ctx, node, id)
+  const next = { open, closesOn: open && closesOn !== undefined ? closesOn : form.closesOn }
+  await assertUnchanged(ctx, { key: `form status ${id}`, version, read: () => Promise.resolve(statusOf(form)), next })
   if (!open) {
     await stopRequests(ctx, services, form.versions)
     await ctx.query(sql`update forms.form set closed_at = ${ctx.now} where id = ${id} and closed_at is null`)

@@ -42,6 +42,7 @@ import {
 } from './storage.ts'
 import { assertOpenAt, assertOwnAttachments, assertRecentVersion, getReleasedVersion, parseAnswers, writtenAt } from './validateReply.ts'
 import { rerouteApproval } from './reroute.ts'
+import { listChangedKeys, listKeyedFields } from './meanings.ts'
 
 type ReplyInput = BodyOf<typeof contract.putReply>
 
@@ -68,7 +69,9 @@ async function findUpgrade(
   const known = getReleasedVersion(form, reply.version).design.fields.map(({ key }) => key)
   const fields = live.design.fields.filter(({ key }) => !known.includes(key))
   const post = ctx.account.posts.find(({ node }) => node.id === reply.senderNodeId) ?? null
-  return { version: live.version, design: live.design, prefilled: await prefillAnswers(ctx, keys, { fields }, post) }
+  const keyed = listKeyedFields(form)
+  const changedKeys = listChangedKeys(keyed.get(reply.version) ?? [], keyed.get(live.version) ?? [])
+  return { version: live.version, design: live.design, changedKeys, prefilled: await prefillAnswers(ctx, keys, { fields }, post) }
 }
 
 async function getOwner(ctx: Context, { nodeId }: FormWithVersions): Promise<Node> {

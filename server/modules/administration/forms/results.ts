@@ -19,6 +19,7 @@ import {
 } from './storage.ts'
 import { selectUnitOfficers } from './respondents.ts'
 import { addAnswers, emptyTotals, type FieldTotal, type MergedField, mergeFields } from './tally.ts'
+import { type KeyedField, listKeyedFields, toKeyedAnswers } from './meanings.ts'
 
 type Totals = ReturnsOf<typeof contract.getTotals>
 type MissingUnits = ReturnsOf<typeof contract.listMissingUnits>
@@ -28,6 +29,8 @@ export interface Results {
   form: FormWithVersions
   /** The fields of all released versions. */
   fields: MergedField[]
+  /** The fields of each version, with the keys that `fields` has. */
+  fieldsByVersion: Map<number, KeyedField[]>
   /** SQL condition on reply `r`. */
   condition: RawBuilder<unknown>
   /** SQL: the units that must answer, for a collection. */
@@ -63,13 +66,11 @@ export async function getResults(
     sql<Totals['states'][number]>`select state, count(*)::int from forms.reply r where ${condition} group by state order by state`,
   )
   const counted = states.reduce((sum, { state, count }) => sum + (countedStates.includes(state) ? count : 0), 0)
+  const fieldsByVersion = listKeyedFields(form)
   return {
     form,
-    fields: mergeFields(
-      form.versions
-        .flatMap(({ releasedAt, version, design }) => (releasedAt === null ? [] : [{ version, items: design.fields }]))
-        .toReversed(),
-    ),
+    fields: mergeFields([...fieldsByVersion].map(([version, items]) => ({ version, items })).toReversed()),
+    fieldsByVersion,
     condition,
     units: live?.collection ? expectedUnits(node, live, period ?? findCurrentPeriod(form, ctx.now)) : undefined,
     states,
@@ -96,15 +97,15 @@ export async function listReplies(
   return toPage(replies.map((reply) => ({ ...toReplyRow(reply), answers: openAnswers(keys, reply) })))
 }
 
-async function addUp(ctx: Context, keys: Keys, { fields, condition }: Results): Promise<FieldTotal[]> {
+async function addUp(ctx: Context, keys: Keys, { fields, fieldsByVersion, condition }: Results): Promise<FieldTotal[]> {
   const totals = emptyTotals(fields)
-  let batch: Pick<StoredReply, 'id' | 'answersSealed'>[] = []
+  let batch: Pick<StoredReply, 'id' | 'version' | 'answersSealed'>[] = []
   do {
     const isNext: RawBuilder<unknown> = batch.length === 0 ? sql`true` : sql`r.id > ${batch.at(-1)?.id}`
     batch = await ctx.query(
-      sql`select id, answers_sealed from forms.reply r where ${condition} and ${isCounted} and ${isNext} order by id limit ${batchSize}`,
+      sql`select id, version, answers_sealed from forms.reply r where ${condition} and ${isCounted} and ${isNext} order by id limit ${batchSize}`,
     )
-    for (const reply of batch) addAnswers(totals, openAnswers(keys, reply))
+    for (const reply of batch) addAnswers(totals, toKeyedAnswers(fieldsByVersion.get(reply.version) ?? [], openAnswers(keys, reply)))
   } while (batch.length === batchSize)
   return totals
 }

@@ -1,7 +1,8 @@
-/** Adds up answers across versions. A field, column or option is the same in two versions if its key is. */
+/** Adds up answers across versions. A field, column or option is the same in two versions if its key is, which `meanings.ts` decides. */
 import type { getTotals } from '#contract/administration/forms'
 import type { ReturnsOf } from '#contract/operation'
 import type { Answers, DesignField } from '#procedures'
+import type { KeyedField } from './meanings.ts'
 
 export type FieldTotal = ReturnsOf<typeof getTotals>['fields'][number]
 
@@ -22,14 +23,16 @@ function describeChange(history: History<{ key: string }>, key: string): Labelle
   return addedIn === undefined ? { zh: '已删除', en: 'deleted' } : { zh: `第${addedIn}版新增`, en: `added in version ${addedIn}` }
 }
 
-function mergeByKey<Item extends { key: string }>(history: History<Item>): (Item & Pick<Labelled, 'versionNote'>)[] {
+function mergeByKey<Item extends Pick<KeyedField, 'key' | 'label' | 'meaningNote'>>(history: History<Item>): (Item & Labelled)[] {
   const all = history.flatMap(({ items }) => items)
   const newest = [...Map.groupBy(all, ({ key }) => key).values()].flatMap((same) => same.slice(0, 1))
-  return newest.map((item) => ({ ...item, versionNote: describeChange(history, item.key) }))
+  return newest.map((item) => ({ ...item, versionNote: item.meaningNote ?? describeChange(history, item.key) }))
 }
 
+const toLabelled = ({ key, label, versionNote }: Labelled): Labelled => ({ key, label, versionNote })
+
 /** Lists every field that any version had. Options and columns are compared among the versions that had their field. */
-export const mergeFields = (history: History<DesignField>): MergedField[] =>
+export const mergeFields = (history: History<KeyedField>): MergedField[] =>
   mergeByKey(history).map(({ key, label, type, versionNote }) => {
     const versions = history.flatMap(({ version, items }) =>
       items.filter((field) => field.key === key).map((field) => ({ ...field, version })),
@@ -40,8 +43,8 @@ export const mergeFields = (history: History<DesignField>): MergedField[] =>
       label,
       type,
       versionNote,
-      options: isChoice ? mergeByKey(versions.map(({ version, options = [] }) => ({ version, items: options }))) : [],
-      columns: type === 'TABLE' ? mergeFields(versions.map(({ version, columns = [] }) => ({ version, items: columns }))) : [],
+      options: isChoice ? mergeByKey(versions.map(({ version, options }) => ({ version, items: options }))).map(toLabelled) : [],
+      columns: type === 'TABLE' ? mergeFields(versions.map(({ version, columns }) => ({ version, items: columns }))) : [],
     }
   })
 

@@ -9,6 +9,7 @@ import { findCurrentPeriod, formatPeriod } from './periods.ts'
 import { getTotals, listMissingUnits, type Results } from './results.ts'
 import { countedStates, type Keys, openAnswers, openDecision, selectReplies, type StoredReply } from './storage.ts'
 import type { FieldTotal, Labelled, MergedField } from './tally.ts'
+import { toKeyedAnswers } from './meanings.ts'
 
 const maxReplies = 50_000
 /** More than a province has. */
@@ -84,7 +85,7 @@ const totalsSheet = (
   orientation: 'landscape',
 })
 
-function replySheets(keys: Keys, { form, fields }: Results, replies: readonly StoredReply[]): TableSheet[] {
+function replySheets(keys: Keys, { fields, fieldsByVersion }: Results, replies: readonly StoredReply[]): TableSheet[] {
   const details = Object.entries<(reply: StoredReply) => CellValue>({
     单位: ({ organisationName }) => organisationName,
     填写人: ({ senderName }) => senderName,
@@ -110,8 +111,8 @@ function replySheets(keys: Keys, { form, fields }: Results, replies: readonly St
     ],
     // An iterator, so that each reply is decrypted only when it is written.
     rows: replies.values().flatMap((reply, index) => {
-      const own = form.versions.find(({ version }) => version === reply.version)?.design.fields ?? []
-      return rowsOf(own, openAnswers(keys, reply)).map((cells) => [
+      const own = fieldsByVersion.get(reply.version) ?? []
+      return rowsOf(own, toKeyedAnswers(own, openAnswers(keys, reply))).map((cells) => [
         index + 1,
         reply.version,
         ...details.map(([, read]) => read(reply)),

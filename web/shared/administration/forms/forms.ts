@@ -40,9 +40,12 @@ export function createReplyTarget(
   return { id, formId, version, organisationId, design, revision: 0, answers: { ...prefilled, ...dates } }
 }
 
-/** Moves a correction to the newer version, if there is one. The form drops answers to deleted fields and options. */
-export const toCorrectionTarget = ({ upgrade, ...reply }: Reply): ReplyTarget =>
-  upgrade ? { ...reply, version: upgrade.version, design: upgrade.design, answers: { ...upgrade.prefilled, ...reply.answers } } : reply
+/** Moves a correction to the newer version, if there is one. Answers to fields that were deleted or have another meaning are dropped. */
+export function toCorrectionTarget({ upgrade, ...reply }: Reply): ReplyTarget {
+  if (!upgrade) return reply
+  const kept = Object.entries(reply.answers).filter(([key]) => !upgrade.changedKeys.includes(key))
+  return { ...reply, version: upgrade.version, design: upgrade.design, answers: { ...upgrade.prefilled, ...Object.fromEntries(kept) } }
+}
 
 /** Whether the user has answered, must answer, or may answer. */
 export function getFillState({ replyId, design }: FillableForm): 'sent' | 'due' | 'open' {

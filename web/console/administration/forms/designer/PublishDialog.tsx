@@ -3,8 +3,9 @@ import type { ReactElement } from 'react'
 import { useLocation } from 'wouter'
 import { collectionFrequencies, collectionLevels } from '#contract/administration/collectionTerms'
 import { publishForm } from '#contract/administration/forms'
-import type { DesignFault } from '#procedures'
+import { type DesignFault, listRewordings } from '#procedures'
 import { addDays, addMonths } from '#rules'
+import { same } from '#contract/portal/merge'
 import type { Problem } from '../../../../shared/client.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
@@ -14,8 +15,9 @@ import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToday } from '../../../ui/field/today.ts'
 import { type OfficeForm, resultsPath, useFormParams } from '../officeForm.ts'
+import { RewordingChoices } from './RewordingChoices.tsx'
 
-type Values = NonNullable<OfficeForm['versions'][number]['collection']> & { closesOn: string | null }
+type Values = NonNullable<OfficeForm['versions'][number]['collection']> & { closesOn: string | null; sameMeaning?: string[] }
 
 /** The suggested time to answer, and the time for late replies after that. */
 const suggestedDays = 7
@@ -89,8 +91,17 @@ export function PublishDialog({ form, onFaults, onClose }: PublishDialogProps): 
   const draft = useDraft(`publish ${form.id}`, initial)
   const levels = useLowerLevels()
   const { audience } = form.design
+  // A version with this very design is being published again, so the question is asked as it was then.
+  const released = form.versions.filter(({ version, design }) => version <= (form.liveVersion ?? 0) && !same(design, form.design))
+  const rewordings = listRewordings(
+    form.design,
+    released.map(({ design }) => design),
+  )
+  const repeated = form.versions.findLast(({ design }) => same(design, form.design))
+  const answered = repeated?.sameMeaning === null ? rewordings.map(({ path }) => path) : repeated?.sameMeaning
+  const sameMeaning = draft.value.sameMeaning ?? answered ?? []
   const isCollection = audience === 'COLLECTION'
-  const caption = (name: Exclude<keyof Values, 'closesOn'>): { label: string; sentAs: string } => ({
+  const caption = (name: Exclude<keyof Values, 'closesOn' | 'sameMeaning'>): { label: string; sentAs: string } => ({
     label: t(`formDesigner.collection.${name}`),
     sentAs: `collection.${name}`,
   })
@@ -124,9 +135,9 @@ export function PublishDialog({ form, onFaults, onClose }: PublishDialogProps): 
         minutes: { ...caption('minutes'), type: 'count', most: 10_000 },
       }
     : { closesOn: { type: 'day', label: t('formDesigner.optionalClosesOn') } }
-  async function publish({ closesOn, ...collection }: Values): Promise<void> {
+  async function publish({ closesOn, sameMeaning: _chosen, ...collection }: Values): Promise<void> {
     try {
-      await publishing.run({ params, body: { revision: form.revision, ...(isCollection ? { collection } : { closesOn }) } })
+      await publishing.run({ params, body: { revision: form.revision, sameMeaning, ...(isCollection ? { collection } : { closesOn }) } })
     } catch (error) {
       const faults = (error as Problem).fields.filter(({ path }) => path.startsWith(designPath))
       if (faults.length > 0)
@@ -148,7 +159,11 @@ export function PublishDialog({ form, onFaults, onClose }: PublishDialogProps): 
         onSend={publish}
         onDone={() => navigate(resultsPath(form.id))}
         onLeave={onClose}
-      />
+      >
+        {rewordings.length > 0 && (
+          <RewordingChoices rewordings={rewordings} value={sameMeaning} onChange={(paths) => draft.change({ sameMeaning: paths })} />
+        )}
+      </Form>
     </Modal>
   )
 }

@@ -81,7 +81,7 @@ export function FormActions({ form, query }: { form: OfficeForm; query: QueryOf<
           submitLabel={t('formDesigner.confirmStop')}
           cancelLabel={t('console.cancel')}
           busy={stopping.busy}
-          onConfirm={() => void stopping.run({ params, body: { open: false } }).then(close, () => {})}
+          onConfirm={() => void stopping.run({ params, body: { open: false, version: form.statusVersion } }).then(close, () => {})}
           onCancel={close}
         >
           <p>{t(audience === 'COLLECTION' ? 'formDesigner.stopCollectionEffect' : 'formDesigner.stopEffect')}</p>
@@ -106,14 +106,15 @@ function ScheduleForm({ form, onClose }: { form: OfficeForm; onClose: () => void
   const t = useT()
   const params = useFormParams(form.id)
   const action = useAction(putFormStatus)
-  const draft = useDraft(`schedule ${form.id}`, { closesOn: form.closesOn })
+  const draft = useDraft(`schedule ${form.id}`, { closesOn: form.closesOn, isOpen: form.state === 'OPEN', version: form.statusVersion })
   return (
     <Form
       draft={draft}
       fields={{ closesOn: { type: 'day', label: t('formDesigner.optionalClosesOn') } }}
       action={action}
       submitLabel={t('formDesigner.saveDate')}
-      onSend={({ closesOn }) => action.run({ params, body: { open: true, closesOn } })}
+      onSend={({ closesOn, version }) => action.run({ params, body: { open: true, closesOn, version } })}
+      conflictLabels={{ isOpen: t('formDesigner.isOpen') }}
       onDone={onClose}
       onLeave={onClose}
     />
