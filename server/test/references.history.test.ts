@@ -23,36 +23,48 @@ afterAll(async () => {
   await demo.close()
 })
 
-/** Finds the columns of these types that have a value for which the condition holds. @param rows how many rows of each to read */
-async function findColumns(ctx: Context, types: string, rows: number | null, matches: RawBuilder<unknown>): Promise<[string, string][]> {
+/** Finds the columns of these types that pass a test. @param hasMatch gets a query for the column's values as text, named `value` */
+async function findColumns(
+  ctx: Context,
+  types: string,
+  hasMatch: (values: RawBuilder<{ value: string }>) => Promise<boolean>,
+): Promise<[string, string][]> {
   const columns = await ctx.query(sql<{ table: string; column: string }>`
     select t.name as table, a.attname::text as column from unnest(${tables.map(({ table }) => table)}::text[]) t (name)
     join pg_attribute a on a.attrelid = t.name::regclass and a.atttypid = any(${types}::regtype[]) and not a.attisdropped`)
   const found: [string, string][] = []
-  for (const { table, column } of columns) {
-    const values = sql`select ${sql.ref(column)}::text as value from ${sql.table(table)} where ${sql.ref(column)} is not null limit ${rows}`
-    if ((await ctx.find(sql`select from (${values}) v where ${matches} limit 1`)) !== undefined) found.push([table, column])
-  }
+  for (const { table, column } of columns)
+    if (await hasMatch(sql`select ${sql.ref(column)}::text as value from ${sql.table(table)} where ${sql.ref(column)} is not null`))
+      found.push([table, column])
   return found
 }
+
+/** Finds the columns that have one of the selected ids in their first rows, also inside an array or JSON. */
+const findColumnsWith = (selectIds: RawBuilder<{ id: string }>): Promise<[string, string][]> =>
+  transact(app.jobsPool, async (ctx) => {
+    const known = new Set((await ctx.query(selectIds)).map(({ id }) => id))
+    return findColumns(ctx, '{uuid,uuid[],jsonb}', async (values) =>
+      (await ctx.query(sql<{ value: string }>`${values} limit 200`)).some(({ value }) =>
+        value.match(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g)?.some((id) => known.has(id)),
+      ),
+    )
+  })
 
 const declarationOf = ([table, column]: [string, string]) => tables.find((each) => each.table === table)?.references?.[column]
 
 test('every column that holds the id of an organisation or an agency is declared', async () => {
-  const namesNode = sql`exists (select from regexp_matches(value, '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'g') found
-    where (select true from organisations.organisation where id = found[1]::uuid) or (select true from agencies.agency where id = found[1]::uuid))`
-  const found = await transact(app.jobsPool, (ctx) => findColumns(ctx, '{uuid,uuid[],jsonb}', 50, namesNode))
+  const found = await findColumnsWith(sql`select id from organisations.organisation union all select id from agencies.agency`)
   expect(found.length).toBeGreaterThan(80)
   expect(found.filter((column) => declarationOf(column) === undefined).map((column) => column.join('.'))).toEqual([])
 })
 
 test('every column that holds the id of a member, a person or an account is declared', async () => {
-  const namesPerson = sql`exists (select from regexp_matches(value, '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'g') found
-    where found[1]::uuid in (select id from members.member union all select id from persons.person union all select id from platform.account))`
-  const found = await transact(app.jobsPool, (ctx) => findColumns(ctx, '{uuid,uuid[],jsonb}', 50, namesPerson))
+  const found = await findColumnsWith(
+    sql`select id from members.member union all select id from persons.person union all select id from platform.account`,
+  )
   expect(found.length).toBeGreaterThan(60)
   const undeclared = found.filter((column) => declarationOf(column) === undefined).map((column) => column.join('.'))
-  expect(undeclared).toEqual(['persons.person.id', 'members.member.id'])
+  expect(undeclared.filter((column) => !['persons.person.id', 'members.member.id'].includes(column))).toEqual([])
 })
 
 test('every upload of the demo is held', async () => {
@@ -81,7 +93,13 @@ test('after a county moves to another prefecture, only columns of past paths hav
     return node.path
   })
   const findStale = async () => {
-    const found = await transact(app.jobsPool, (ctx) => findColumns(ctx, '{text}', null, sql`starts_with(value, ${oldPath})`))
+    const found = await transact(app.jobsPool, (ctx) =>
+      findColumns(
+        ctx,
+        '{text}',
+        async (values) => (await ctx.find(sql`select from (${values}) v where starts_with(value, ${oldPath}) limit 1`)) !== undefined,
+      ),
+    )
     return found.filter((column) => declarationOf(column)?.to !== 'pastPath').map((column) => column.join('.'))
   }
   const projection = app.projections.find(({ name }) => name === 'cascades.followChanges') ?? expect.unreachable()

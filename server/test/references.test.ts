@@ -1,5 +1,8 @@
 /** Moves, mergers, dissolutions and closures reach every record that declares a reference, also after a crash or a race. */
+import { fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as announcements from '#contract/administration/announcements'
 import { returnReply } from '#contract/administration/formFollowUp'
@@ -9,16 +12,15 @@ import { previewChange, putChange } from '#contract/directory/organisations'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listNotifications } from '#contract/portal/notifications'
 import { closeUnusedAgency, findPlaces } from '#modules/directory/agencies'
-import { type ChangeKind, type Context, countAffected, listRules, type Node, sql, stepProjection } from '#platform'
+import { type ChangeKind, type Context, countAffected, listRules, type Node, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { createTestApp, runStatement, type TestApp, waitForOpenTransactions } from '#test-app'
+import { createTestApp, type TestApp, waitForOpenTransactions } from '#test-app'
 import { withApproval } from './drivers/approvals.ts'
 import { createTestCase } from './drivers/case.ts'
 import { designOf, publish, replyTo } from './drivers/forms.ts'
 import { insertAnyRow } from './fixtures/anyRow.ts'
 import { insertLiveRows } from './fixtures/liveRows.ts'
 import { type Desk, deskAt, deskOf, nodeAnswer, seedOffices } from './fixtures/offices.ts'
-import { interleave } from './harness/interleave.ts'
 import { runJobToEnd, runQueuedJobs } from './harness/passTime.ts'
 import { smallTree } from './harness/tree.ts'
 
@@ -344,24 +346,25 @@ describe('a terminal', () => {
     expect(await countAt(third)).toBe(2)
   })
 
-  test('and the members arrive together after the connection is killed in the middle of a merger', async () => {
+  test('and the members arrive together after `kill -9` in the middle of a merger', async () => {
     const [from, into] = [nextBranch(), nextBranch()]
     await testApp.addMembers(from, 2)
     await addTerminal(from)
     await testApp.catchUp()
     await commitChange(from, { kind: 'MERGE', into: into.id })
-    const { jobsPool, projections } = testApp.app
-    const projection = projections.find(({ name }) => name === 'cascades.followChanges') ?? expect.unreachable()
-    const kill = () =>
-      runStatement(
-        testApp.url,
-        `select pg_terminate_backend(pid, 5000) from pg_stat_activity where datname = current_database() and query like '%update "terminals"."terminal"%' and pid <> pg_backend_pid()`,
-      )
     const read = async () => [(await countLive('merged', into))['members.member.organisation_id'], await countAt(into)]
     await waitForOpenTransactions(testApp.url)
-    await expect(interleave(() => stepProjection(jobsPool, projection), /update "terminals"\."terminal"/, kill)).rejects.toThrow(
-      /connection/i,
-    )
+    // The members move before the terminals, so the worker waits with half of the merger written.
+    await testApp.inside(async (ctx) => {
+      await ctx.query(sql`lock terminals.terminal in share mode`)
+      const worker = fork(fileURLToPath(new URL('fixtures/cascadesWorker.ts', import.meta.url)), [testApp.url], { execArgv: [] })
+      const isWaiting = sql`select from pg_locks where relation = 'terminals.terminal'::regclass and not granted
+        and database = (select oid from pg_database where datname = current_database())`
+      await expect.poll(() => ctx.query(isWaiting), { timeout: 40_000 }).toHaveLength(1)
+      worker.kill('SIGKILL')
+      await once(worker, 'exit')
+    })
+    await waitForOpenTransactions(testApp.url)
     expect(await read()).toEqual([0, 0])
     await testApp.catchUp()
     expect(await read()).toEqual([2, 1])

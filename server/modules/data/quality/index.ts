@@ -1,6 +1,6 @@
 /** Data quality 数据质量: runs the modules' rules, and gives the findings to the unit that can fix them. */
 import * as contract from '#contract/data/quality'
-import { lazySeed, done, handle, handleAuditedRead, type Module, nodeDerived } from '#platform'
+import { lazySeed, done, handle, handleAuditedRead, type Module, nodeDerived, personHandledBy } from '#platform'
 import { checkAllJob, checksProjection } from './check.ts'
 import { confirmRecord, listFindings, listQualityTasks, summarize } from './findings.ts'
 
@@ -11,7 +11,7 @@ export const quality: Module = {
       table: 'quality.finding',
       placement: 'local',
       values: { state: contract.findingStates },
-      references: { organisation_id: nodeDerived },
+      references: { organisation_id: nodeDerived, record_id: personHandledBy('the checks run again when the record changes') },
     },
   ],
   handlers: (services) => [

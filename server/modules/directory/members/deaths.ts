@@ -2,13 +2,14 @@
 import { recordDeaths, withdrawDeaths } from '#modules/directory/persons'
 import { type Context, identityReference, type PersonReference, type RawBuilder, sql, tableBackfill } from '#platform'
 
-/** Records the deaths of the members whose last ledger entry is one. @param condition SQL condition on `members.member` */
+/** Records the deaths of the members whose membership last ended by one. @param condition SQL condition on `members.member` */
 const recordMemberDeaths = (ctx: Context, condition: RawBuilder<unknown>): Promise<void> =>
   recordDeaths(
     ctx,
     sql`select m.id, m.identity_sealed, m.identity_hash, (c.recorded_at at time zone 'Asia/Shanghai')::date as recorded_on
       from (select * from members.member where ${condition} and stage = 'FORMER' and identity_sealed <> '') m, lateral (
-        select kind, recorded_at from members.change where county = m.county and member_id = m.id order by place desc limit 1) c
+        select kind, recorded_at from members.change where county = m.county and member_id = m.id and (kind = 'DIED' or gain <> 0)
+        order by place desc limit 1) c
       where c.kind = 'DIED'`,
   )
 

@@ -1,5 +1,5 @@
 import { entryKinds, uses, ways } from '#contract/membership/dues'
-import { type TableDefinition, nodeHistory, nodePath, nodeReference, personHandledBy, personHistory } from '#platform'
+import { type TableDefinition, nodeHistory, nodePath, nodeReference, personHandledBy, personHistory, postHolder } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -9,7 +9,7 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'ids of officers; read by members and by those below',
-    references: { organisation_id: nodeHistory },
+    references: { organisation_id: nodeHistory, clerks: postHolder },
   },
   {
     table: 'dues.assessment',

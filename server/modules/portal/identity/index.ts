@@ -2,7 +2,7 @@
 import { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
 import { assignPostsHook } from '#modules/directory/organisations'
 import { staffedWorkflowsHook } from '#modules/core/staffing'
-import { lazySeed, missingApproverHook, type Module, nodeHandledBy, nodeHistory, personHandledBy } from '#platform'
+import { lazySeed, missingApproverHook, type Module, nodeHandledBy, nodeHistory, personHandledBy, personHistory } from '#platform'
 import { registerOperationLabels } from './auditActions.ts'
 import { approvalRoutes, approvalNotificationsProjection, approvalStaffing, findMissingApprover } from './approvals.ts'
 import { auditRoutes } from './auditRoutes.ts'
@@ -51,7 +51,12 @@ export const identity: Module = {
       open: 'invented people, shown on the sign-in page',
     },
     { table: 'identity.demo_history', placement: 'reference', open: 'module names only' },
-    { table: 'identity.post_batch', placement: 'local', values: { state: postBatchStates }, references: { node_id: nodeHistory } },
+    {
+      table: 'identity.post_batch',
+      placement: 'local',
+      values: { state: postBatchStates },
+      references: { node_id: nodeHistory, proposer_id: personHistory, decider_id: personHistory },
+    },
     {
       table: 'identity.post_proposal',
       placement: 'local',

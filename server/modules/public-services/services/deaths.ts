@@ -33,6 +33,8 @@ export const revokedDeathsProjection: Projection = {
   async reset() {},
 }
 
-export const deathsBackfill = tableBackfill('services.deaths', 'cases.concerned', (ctx, isInBatch) =>
-  recordDeaths(ctx, selectStatedDeaths(isInBatch)),
-)
+/** Records the deaths of cases that took no step here. @param condition SQL condition on `cases.concerned` */
+export const recordStatedDeaths = (ctx: Context, condition: RawBuilder<unknown>): Promise<void> =>
+  recordDeaths(ctx, selectStatedDeaths(condition))
+
+export const deathsBackfill = tableBackfill('services.deaths', 'cases.concerned', recordStatedDeaths)

@@ -10,12 +10,14 @@ import {
   toWeekday,
   writeClosedScripts,
   writeScripts,
+  demoPerson,
 } from '#modules/core/cases'
 import { demoPersonName } from '#modules/directory/registers'
 import { type Context, type Services, sql } from '#platform'
 import { addDays, dayOf, SeededRandom } from '#rules'
 import { applicationScript, demoItems, higherItems, weightedItems } from './applications.ts'
 import { seedPastCases } from './pastCases.ts'
+import { recordStatedDeaths } from '../deaths.ts'
 
 /** Enough for an ordinary county's monthly ratings to be shown. */
 const casesPerYear = 80
@@ -60,6 +62,29 @@ const staffedItems: Record<string, string[]> = {
   '532301102006': ['sole-trader', 'housing-fund-rent', 'building-waste'],
 }
 
+/** A resident dies with a senior card and a pending application, so the card is cancelled and the service centre has a task. */
+function bereavementScripts(village: DemoVillage, today: string): CaseScript[] {
+  const [area, on] = [village.code, toWeekday(addDays(today, -6))]
+  const allowance = applicationScript(['old-age-allowance', '', '84'], village, toWeekday(addDays(today, -9)), 700)
+  const deceased = allowance.answers['applicant']
+  const answers = { applicant: demoPerson(701, 52, on), deceased, diedOn: addDays(on, -1), delivery: 'ELECTRONIC' }
+  return [
+    { procedure: 'senior-card', area, on: toWeekday(addDays(today, -200)), answers: { person: deceased }, steps: [] },
+    { ...allowance, steps: allowance.steps.slice(0, 1) },
+    {
+      procedure: 'service.death-certificate',
+      area,
+      on,
+      answers,
+      steps: [
+        ['accept', 0],
+        ['examine', 1, { fits: true }],
+        ['grant', 1],
+      ],
+    },
+  ]
+}
+
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
   const [today, random] = [dayOf(ctx.now), new SeededRandom('applications')]
   const villages = await listDemoVillages(ctx)
@@ -96,6 +121,10 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
         }),
       )
     await writeScripts(ctx, services, [...recent, ...assistanceScripts(village, today)])
+  }
+  for (const village of villages.filter(({ code }) => code === '532530102201')) {
+    await writeScripts(ctx, services, bereavementScripts(village, today))
+    await recordStatedDeaths(ctx, sql`county = '532530'`)
   }
   await seedPastCases(ctx, services, villages)
 }
