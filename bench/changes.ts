@@ -7,7 +7,7 @@
 import { randomUUID } from 'node:crypto'
 import { parseArgs } from 'node:util'
 import { carryOutChange, findNode, getTopOrganisation } from '#modules/directory/organisations'
-import { type Context, type Node, onBehalfOf, type RawBuilder, sql, stepProjection, transact } from '#platform'
+import { type Context, type Node, onBehalfOf, type RawBuilder, sql, stepProjection, transact, readKeys } from '#platform'
 import { dayOf } from '#rules'
 import { secondsSince } from './api.ts'
 import { createBenchEnvironment } from './environment.ts'
@@ -20,6 +20,8 @@ const branches = Number(values.branches)
 if (!Number.isInteger(branches) || branches < 5000) throw new Error('--branches: a whole number, 5000 or more')
 const environment = await createBenchEnvironment(values.data)
 await buildProvince(environment.url, { branches, members: 15 * branches, gatherings: 10 * branches })
+// Creates the key file if it is missing.
+readKeys(undefined, environment.dataDir)
 const app = await openApp(environment)
 
 type Change = Parameters<typeof carryOutChange>[3]['change']
