@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { operation } from '../operation.ts'
 import type { Role } from '../roles.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
-import { Day, Id, idParams, line, Moment, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+import { Day, Id, idParams, line, Moment, optionalVersion, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 import { importKinds } from './importKinds.ts'
 
 export { amendmentVariant, getImportPermission, type ImportKind, importKinds, importPermissions } from './importKinds.ts'
@@ -242,6 +242,7 @@ export const putImportMapping = operation({
       .max(1000),
     /** Must be true when a sheet or a column with content is left out. */
     acknowledgeUnused: z.boolean(),
+    ...optionalVersion,
   }),
   returns: ImportDetail,
   fails: ['WRONG_STATE', 'STALE_VERSION'],

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { DeviceName } from '../portal/identity.ts'
-import { Done, Id, idParams, line, Moment, Sentence, text } from '../schemas.ts'
+import { Done, Id, idParams, line, Moment, optionalVersion, Sentence, text, Version } from '../schemas.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
 import { topAdministrators } from './installation.ts'
 import { AsciiToken, chatChannels } from './providerTerms.ts'
@@ -60,6 +60,8 @@ export const getProviderSettings = operation({
   params,
   returns: z.object({
     settings: z.object(settings).nullable(),
+    /** The version of `settings`. It does not cover the secret. */
+    version: Version,
     callbackUrl: z.string(),
     linkedAccounts: z.int(),
     fault: Sentence.nullable(),
@@ -74,9 +76,9 @@ export const putProviderSettings = operation({
   summary: { zh: '修改第三方接入设置', en: 'Change a provider’s settings' },
   access: { ...topAdministrators, fresh: true },
   params,
-  body: ProviderSettingsInput,
+  body: ProviderSettingsInput.extend(optionalVersion),
   returns: Done,
-  fails: ['KIND_NOT_APPLICABLE', 'PROOF_NEEDED'],
+  fails: ['KIND_NOT_APPLICABLE', 'PROOF_NEEDED', 'STALE_VERSION'],
 })
 
 export const removeProviderSettings = operation({
@@ -113,7 +115,7 @@ export const getSmsFallback = operation({
   summary: { zh: '查看短信补发的每日上限和今日用量', en: 'Read the daily limit of the SMS fallback and today’s use' },
   access: topAdministrators,
   params: organisationParams,
-  returns: z.object({ dailyLimit: z.int(), usedToday: z.int() }),
+  returns: z.object({ dailyLimit: z.int(), usedToday: z.int(), version: Version }),
   fails: ['KIND_NOT_APPLICABLE'],
 })
 
@@ -126,9 +128,9 @@ export const putSmsFallback = operation({
   access: { ...topAdministrators, fresh: true },
   params: organisationParams,
   /** Messages per day in Asia/Shanghai. 0 turns the fallback off. */
-  body: z.strictObject({ dailyLimit: z.int().min(0).max(maxSmsFallbackLimit) }),
+  body: z.strictObject({ dailyLimit: z.int().min(0).max(maxSmsFallbackLimit), ...optionalVersion }),
   returns: Done,
-  fails: ['KIND_NOT_APPLICABLE', 'PROOF_NEEDED'],
+  fails: ['KIND_NOT_APPLICABLE', 'PROOF_NEEDED', 'STALE_VERSION'],
 })
 
 /** Limits of the files with which WeChat and 企业微信 verify the domain. The real ones have about 16 bytes. */

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { clerkErrors, ledgerAccess, ledgerPath } from '../membership/ledgerAccess.ts'
 import { operation } from '../operation.ts'
-import { Day, Done, Id, idParams, line, Moment, Sentence, text } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, Moment, optionalVersion, Sentence, text, Version } from '../schemas.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
 import { topAdministrators } from './installation.ts'
 import { TestResult } from './integrations.ts'
@@ -97,7 +97,15 @@ export const listMerchants = operation({
   params: idParams('organisationId'),
   returns: z.object({
     items: z.array(
-      z.object({ merchantId: z.string(), committeeName: z.string(), fault: Sentence.nullable(), ...merchantFields, ...phoneFields }),
+      z.object({
+        merchantId: z.string(),
+        committeeName: z.string(),
+        fault: Sentence.nullable(),
+        ...merchantFields,
+        ...phoneFields,
+        /** It does not cover the keys and the AppSecret. */
+        version: Version,
+      }),
     ),
     /** The merchants that have an AppSecret. */
     idsWithAppSecret: z.array(z.string()),
@@ -127,9 +135,9 @@ export const putMerchant = operation({
   summary: { zh: '登记或修改微信支付商户', en: 'Add or change a WeChat Pay merchant' },
   access: { ...topAdministrators, fresh: true },
   params: merchantParams,
-  body: MerchantInput,
+  body: MerchantInput.extend(optionalVersion),
   returns: Done,
-  fails: ['KIND_NOT_APPLICABLE', 'PROOF_NEEDED', 'AGREEMENT_NEEDED', 'TOO_MANY_ATTEMPTS'],
+  fails: ['KIND_NOT_APPLICABLE', 'PROOF_NEEDED', 'AGREEMENT_NEEDED', 'TOO_MANY_ATTEMPTS', 'STALE_VERSION'],
 })
 
 export const testMerchant = operation({

@@ -9,7 +9,7 @@ import { PublicSite } from './site.ts'
 import { organisers } from '../party-life/questionbank.ts'
 import { QuizQuestion } from '../party-life/quiz.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
-import { AreaCode, Day, Done, Id, idParams, line, Sentence } from '../schemas.ts'
+import { AreaCode, Day, Done, Id, idParams, line, optionalVersion, Sentence, Version } from '../schemas.ts'
 
 /** Kinds that may be at the top: a county, prefecture or province committee, or the committee of a sector. */
 export const topKinds = ['LOCAL_COMMITTEE', 'WORK_COMMITTEE', 'GRASSROOTS_COMMITTEE'] as const
@@ -73,6 +73,8 @@ export const Branding = z.object({
   displayName: z.string().nullable(),
   /** `#rrggbb`; null: the default red. */
   brandColour: z.string().nullable(),
+  /** The version of the name and colour, for `putDisplayName`. Absent before the set-up. */
+  displayNameVersion: Version.optional(),
   /** Changes with the picture; null: the product's own icon. */
   logoVersion: z.string().nullable(),
   /** No organisation exists yet, so nobody can sign in. */
@@ -131,9 +133,10 @@ export const putDisplayName = operation({
       .regex(/^#[0-9a-fA-F]{6}$/, '请按 #C8161D 的格式填写颜色 / write the colour like #C8161D')
       .nullable()
       .optional(),
+    ...optionalVersion,
   }),
   returns: Done,
-  fails: ['KIND_NOT_APPLICABLE'],
+  fails: ['KIND_NOT_APPLICABLE', 'STALE_VERSION'],
 })
 
 export const putLogo = operation({

@@ -1,7 +1,7 @@
 /** Site information 网站信息: the operator, filing numbers, and the maintenance or shutdown notice. Source: rule ANTI-7. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { Done, idParams, line, Moment, Sentence, text, Version } from '../schemas.ts'
+import { Done, idParams, line, Moment, optionalVersion, Sentence, text, Version } from '../schemas.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
 import { topAdministrators } from './installation.ts'
 
@@ -56,6 +56,8 @@ export const getSiteSettings = operation({
     notice: z.object(noticeFields).nullable(),
     /** The latest notice, if its end has passed. Visitors no longer see it. */
     endedNotice: z.object(noticeFields).nullable(),
+    /** For `putSiteNotice`. It stays the same when the notice ends. */
+    noticeVersion: Version,
   }),
   fails: ['KIND_NOT_APPLICABLE'],
 })
@@ -79,9 +81,9 @@ export const putSiteNotice = operation({
   summary: { zh: '发布或替换维护、停服公告', en: 'Publish or replace the maintenance or shutdown notice' },
   access: topAdministrators,
   params: idParams('organisationId'),
-  body: z.strictObject(noticeFields),
+  body: z.strictObject({ ...noticeFields, ...optionalVersion }),
   returns: Done,
-  fails: ['KIND_NOT_APPLICABLE'],
+  fails: ['KIND_NOT_APPLICABLE', 'STALE_VERSION'],
 })
 
 export const withdrawSiteNotice = operation({

@@ -6,7 +6,7 @@ import { operation } from '../operation.ts'
 import { AsciiToken, chatChannels } from './providerTerms.ts'
 import { type RegisteredTemplate, smsTemplates, smsTexts } from './smsTemplates.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
-import { Done, Id, idParams, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
+import { Done, Id, idParams, Moment, optionalVersion, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 
 /** Names of this feature's events and audited reads, as the audit log shows them. */
 export const auditNames: Record<string, Words> = {}
@@ -89,6 +89,8 @@ export const SmsLogEntry = z.object({
 export const SmsOverview = z.object({
   /** What was saved on the console, without the secret. */
   settings: z.object(settings).nullable(),
+  /** The version of `settings`. */
+  version: Version,
   /** The operator has set `SMS_URL`, which is used while nothing is saved here. */
   hasSmsUrl: z.boolean(),
   /** The latest test since the settings were saved. */
@@ -120,9 +122,9 @@ export const putSmsSettings = operation({
   summary: { zh: '修改短信设置', en: 'Change the SMS settings' },
   access: stepUpAccess,
   params,
-  body: SmsSettingsInput,
+  body: SmsSettingsInput.extend(optionalVersion),
   returns: SmsOverview,
-  fails: ['KIND_NOT_APPLICABLE', 'PROOF_NEEDED'],
+  fails: ['KIND_NOT_APPLICABLE', 'PROOF_NEEDED', 'STALE_VERSION'],
 })
 
 export const removeSmsSettings = operation({

@@ -4,7 +4,21 @@ import { topAdministrators } from '../administration/installation.ts'
 import { operation } from '../operation.ts'
 import { Particulars } from './particulars.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
-import { AreaCode, Day, Id, idParams, line, Moment, OfficePhone, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+import {
+  AreaCode,
+  Day,
+  Id,
+  idParams,
+  line,
+  Moment,
+  OfficePhone,
+  optionalVersion,
+  page,
+  PageQuery,
+  Sentence,
+  text,
+  Version,
+} from '../schemas.ts'
 
 export const organisationKinds = vocabulary({
   LOCAL_COMMITTEE: { zh: '地方党委', en: 'Local committee' },
@@ -353,7 +367,7 @@ export const getGoLiveDay = operation({
   access: topAdministrators,
   params: idParams('organisationId'),
   /** Null when none has been set. */
-  returns: z.object({ day: Day.nullable() }),
+  returns: z.object({ day: Day.nullable(), version: Version }),
   fails: ['KIND_NOT_APPLICABLE'],
 })
 
@@ -364,9 +378,9 @@ export const putGoLiveDay = operation({
   summary: { zh: '设置上线日期（应办事项自该日起计算）', en: 'Set the go-live day, from which duties apply' },
   access: topAdministrators,
   params: idParams('organisationId'),
-  body: z.strictObject({ day: Day }),
+  body: z.strictObject({ day: Day, ...optionalVersion }),
   returns: z.object({ day: Day }),
-  fails: ['KIND_NOT_APPLICABLE'],
+  fails: ['KIND_NOT_APPLICABLE', 'STALE_VERSION'],
 })
 
 /** Names of events as the audit log shows them. */

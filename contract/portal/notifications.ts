@@ -1,7 +1,7 @@
 /** The notification inbox and its channels. Users get one digest a day, nothing at night, and can mute kinds of notification. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { Done, Id, idParams, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
+import { Done, Id, idParams, Moment, optionalVersion, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 
 export const Notification = z.object({
   id: Id,
@@ -49,7 +49,7 @@ export const getNotificationChoices = operation({
   path: '/me/notification-choices',
   summary: { zh: '查询本人提醒设置', en: 'Get my reminder settings' },
   access: { self: true },
-  returns: NotificationChoices,
+  returns: NotificationChoices.extend({ version: Version }),
 })
 
 export const putNotificationChoices = operation({
@@ -58,8 +58,9 @@ export const putNotificationChoices = operation({
   path: '/me/notification-choices',
   summary: { zh: '修改提醒设置', en: 'Change my reminder settings' },
   access: { self: true },
-  body: NotificationChoices,
+  body: NotificationChoices.extend(optionalVersion),
   returns: NotificationChoices,
+  fails: ['STALE_VERSION'],
 })
 
 /** Delivery channels of the daily digest. A message only says that there is news; reading it requires signing in. */

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { Phone, Post } from './identity.ts'
 import { operation } from '../operation.ts'
 import { isOffice, type Role, roleNames } from '../roles.ts'
-import { Day, Done, Id, idParams, line, page, PageQuery } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, optionalVersion, page, PageQuery, Version } from '../schemas.ts'
 
 export const grantPost = operation({
   id: 'identity.grantPost',
@@ -23,13 +23,14 @@ export const grantPost = operation({
       role: z.enum(roleNames),
       from: Day,
       until: Day.nullable(),
+      ...optionalVersion,
     })
     .refine(({ phone, name, holderOf }) => (holderOf === undefined ? phone !== undefined && name !== undefined : phone === undefined), {
       path: ['phone'],
       message: '请输入姓名和手机号，或从名单中选择 / enter a name and mobile number, or select a person',
     }),
   returns: Post,
-  fails: ['NOT_FOUND', 'SAME_PERSON', 'POSTS_SEPARATE', 'ID_TAKEN', 'SUCCESSOR_NEEDED', 'AGREEMENT_NEEDED'],
+  fails: ['NOT_FOUND', 'SAME_PERSON', 'POSTS_SEPARATE', 'ID_TAKEN', 'SUCCESSOR_NEEDED', 'AGREEMENT_NEEDED', 'STALE_VERSION'],
 })
 
 export const HeldPost = Post.extend({
@@ -39,6 +40,8 @@ export const HeldPost = Post.extend({
   mayEnd: z.boolean(),
   /** True for the three separate administrators (三员), whose posts end only with a second person's approval. */
   takesTwo: z.boolean(),
+  /** The version of `from` and `until`, which `grantPost` replaces when it is called with this post's id. */
+  version: Version,
 })
 
 export const putOffice = operation({

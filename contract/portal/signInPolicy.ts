@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { roleNames } from '../roles.ts'
-import { Day, Done, Id, idParams, line, Moment, page, PageQuery } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, Moment, optionalVersion, page, PageQuery, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 
 export const SignInPolicy = z.strictObject({
@@ -31,6 +31,8 @@ export const proposedSignInPolicy: SignInPolicy = {
 
 const SignInPolicyStatus = z.object({
   policy: SignInPolicy,
+  /** The version of `policy`. */
+  version: Version,
   /** Numbers of staff accounts in the caller's scope. */
   staff: z.object({ total: z.int(), enrolled: z.int(), suspended: z.int() }),
   /** The caller's network address as the server sees it. */
@@ -58,9 +60,9 @@ export const putSignInPolicy = operation({
   path: '/sign-in-policy',
   summary: { zh: '修改工作人员登录策略', en: 'Change the staff sign-in policy' },
   access: { ...access, fresh: true },
-  body: SignInPolicy,
+  body: SignInPolicy.extend(optionalVersion),
   returns: SignInPolicyStatus,
-  fails: ['ASK_SUPERIOR', 'AGREEMENT_NEEDED'],
+  fails: ['ASK_SUPERIOR', 'AGREEMENT_NEEDED', 'STALE_VERSION'],
 })
 
 /** An administrator suspends the whole account. Disuse suspends only its staff posts. */

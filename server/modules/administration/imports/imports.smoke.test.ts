@@ -18,6 +18,7 @@ import {
   undoFile,
   uploadRequest,
 } from '../../../test/drivers/importFile.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { runImport } from './jobs.ts'
 import { definitions } from './kinds/index.ts'
@@ -140,6 +141,20 @@ describe('column mapping', () => {
     expect(rows).toMatchObject([{ sheet: '名单', line: 2, outcome: 'added', display: { identityNumber: number, branch: '乙村党支部' } }])
     const notices = (await person.call(imports.getImportMapping, { params })).notices.map(({ zh }) => zh).join()
     expect(notices).toMatch(/封面.*未导入.*爱好.*未导入/)
+  })
+
+  test('a mapping based on an outdated version is refused', async () => {
+    const person = await signIn()
+    const params = { importId: (await upload(person, [headings, ...newRows(1)])).id }
+    const fields = ['name', 'identityNumber', 'branch', 'joinedOn']
+    await expectNoLostUpdate({
+      readVersion: async () => (await person.call(imports.getImport, { params })).version,
+      save(which, version) {
+        const sheets = [{ used: true, fields, defaults: { branch: which === 0 ? '甲村党支部' : '乙村党支部' } }]
+        return person.ask(imports.putImportMapping, { params, body: { sheets, acknowledgeUnused: true, version } })
+      },
+    })
+    await person.call(imports.cancelImport, { params })
   })
 
   test('a file without headings keeps its first row, and the user can choose the header', async () => {

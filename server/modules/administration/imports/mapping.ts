@@ -141,6 +141,7 @@ export async function putMapping(within: RunInTransaction, services: Services, i
   const { version, definition, fields, sheets, ...stored } = await within(async (ctx) => {
     const opened = await open(ctx)
     const { record } = opened
+    if (body.version !== undefined && body.version !== record.version) throw new DomainError('STALE_VERSION')
     const headerLines = body.sheets.map(({ headerLine }) => headerLine)
     const before = await withHeaders(ctx, secrets, opened, headerLines)
     const kind = definitions[record.kind]

@@ -11,6 +11,7 @@ import { runJobToEnd, runQueuedJobs } from '../../../test/harness/passTime.ts'
 import { type MockChatProvider, startMockDingtalk, startMockWechat, startMockWecom } from '../../../test/services/chatProviders.ts'
 import { storeLink } from './links.ts'
 import { getSettings } from './settings.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 const mocks = { WECHAT: startMockWechat, WECOM: startMockWecom, DINGTALK: startMockDingtalk }
 const firstDay = dayOf(new Date())
@@ -202,13 +203,13 @@ describe('the daily limit of the SMS fallback', () => {
 
   test('holds further digests, tells the administrators once, and a higher limit releases them', async () => {
     const { mock, people } = await setUp('DINGTALK', 20)
-    expect(await admin.call(contract.getSmsFallback, { params })).toEqual({ dailyLimit: 1000, usedToday: 0 })
+    expect(await admin.call(contract.getSmsFallback, { params })).toMatchObject({ dailyLimit: 1000, usedToday: 0 })
     await setLimit(3)
     mock.quota = 0
     await notify(people)
     await runDigests(1, '08:05')
     expect(testApp.messages).toHaveLength(3)
-    expect(await admin.call(contract.getSmsFallback, { params })).toEqual({ dailyLimit: 3, usedToday: 3 })
+    expect(await admin.call(contract.getSmsFallback, { params })).toMatchObject({ dailyLimit: 3, usedToday: 3 })
     expect(await limitNotices(admin)).toMatchObject([{ body: { zh: expect.stringContaining('3 条') } }])
     expect(await faultNote()).toContain('额度不足')
     await setLimit(5)
@@ -228,7 +229,7 @@ describe('the daily limit of the SMS fallback', () => {
     expect(testApp.messages).toHaveLength(1)
     await alarm(people)
     expect(testApp.messages).toHaveLength(3)
-    expect(await admin.call(contract.getSmsFallback, { params })).toEqual({ dailyLimit: 0, usedToday: 0 })
+    expect(await admin.call(contract.getSmsFallback, { params })).toMatchObject({ dailyLimit: 0, usedToday: 0 })
     expect(await limitNotices(admin)).toEqual([])
   })
 
@@ -278,4 +279,12 @@ test('a banned WeChat template has its own explanation and gives the administrat
   await alarm(people)
   expect(await deliveryLog()).toMatchObject([{ outcome: 'BROKEN', providerCode: '43116' }])
   expect(await faultNote()).toContain('模板已被微信限制')
+})
+
+test('a fallback limit based on an outdated version is refused', async () => {
+  const admin = await signInAdmin()
+  await expectNoLostUpdate({
+    readVersion: async () => (await admin.call(contract.getSmsFallback, { params })).version,
+    save: (which, version) => admin.ask(contract.putSmsFallback, { params, body: { dailyLimit: 70 + which, version } }),
+  })
 })

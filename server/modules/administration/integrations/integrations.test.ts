@@ -18,6 +18,7 @@ import { startMockServer } from '../../../test/services/mockServer.ts'
 import { setSignInPolicy } from '../../../test/drivers/signInPolicy.ts'
 import { Person } from '../../../test/harness/person.ts'
 import type { ProviderCode } from './providers/provider.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 const site = 'https://dj.example'
 let testApp: TestApp
@@ -457,5 +458,14 @@ describe('download links', () => {
     expect((await testApp.app.http.inject(url)).rawPayload.equals(form)).toBe(true)
     for (const body of [pdf, Buffer.concat([form, pdf])])
       expect((await testApp.stranger.refusal(contract.createVisitorDownloadLink, { query, body })).code).toBe('FILE_TYPE_REFUSED')
+  })
+})
+
+test('settings based on an outdated version are refused', async () => {
+  const params = { organisationId, provider: 'WECHAT' } as const
+  await expectNoLostUpdate({
+    readVersion: async () => (await admin.call(contract.getProviderSettings, { params })).version,
+    save: (which, version) =>
+      admin.ask(contract.putProviderSettings, { params, body: { clientId: `wx${which}`, secret: 'the-app-secret', version } }),
   })
 })

@@ -1,12 +1,12 @@
 import * as contract from '#contract/administration/integrations'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import { done, type ErrorFormatter, handle, handleInSteps, type RouteHandler, type Services, sql } from '#platform'
+import { done, type ErrorFormatter, handle, handleInSteps, type RouteHandler, type Services, sql, versionOf } from '#platform'
 import { finish, startAuthorization } from './authorization.ts'
 import { createDownloadLink, readDownload } from './downloads.ts'
 import { listFaults } from './faults.ts'
 import { listOwnLinks, unlinkIdentity } from './links.ts'
 import { runTest } from './messages.ts'
-import { loadSettings, nameOf, removeSettings, saveSettings, tenantOf } from './settings.ts'
+import { loadSettings, nameOf, removeSettings, saveSettings, tenantOf, withoutSecret } from './settings.ts'
 import { loadSmsFallback, saveSmsFallback } from './smsFallback.ts'
 import * as verificationFiles from './verificationFiles.ts'
 
@@ -28,13 +28,8 @@ const settingsRoutes = (services: Services): RouteHandler[] => [
       select count(*)::int as linked_accounts from platform.external_identity
       where provider = ${provider} and tenant = ${saved === undefined ? null : tenantOf(saved)}`)
     const fault = (await listFaults(ctx)).find((each) => each.provider === provider)?.explanation ?? null
-    // Parsing drops the secret.
-    return contract.getProviderSettings.returns.parse({
-      settings: saved ?? null,
-      callbackUrl: `${origin}${contract.callbackPath}`,
-      linkedAccounts,
-      fault,
-    })
+    const settings = withoutSecret(saved)
+    return { settings, version: versionOf(settings), callbackUrl: `${origin}${contract.callbackPath}`, linkedAccounts, fault }
   }),
   handle(contract.putProviderSettings, (ctx, { node, params, body }) => {
     assertTopOrganisation(node)
@@ -55,7 +50,7 @@ const settingsRoutes = (services: Services): RouteHandler[] => [
   }),
   handle(contract.putSmsFallback, (ctx, { node, body }) => {
     assertTopOrganisation(node)
-    return done(saveSmsFallback(ctx, node, body.dailyLimit))
+    return done(saveSmsFallback(ctx, node, body))
   }),
 ]
 

@@ -1,8 +1,9 @@
 /** The providers' settings. They are read from the database for each use, so a change reaches every process at once. */
-import { identityProviders, type putProviderSettings } from '#contract/administration/integrations'
+import { getProviderSettings, identityProviders, type putProviderSettings } from '#contract/administration/integrations'
 import type { BodyOf } from '#contract/operation'
 import { announceSettingsChange } from '#modules/administration/sms'
 import {
+  assertUnchanged,
   type Context,
   domainError,
   DomainError,
@@ -30,6 +31,10 @@ export async function getSettings(ctx: Context, secrets: Secrets, provider: Prov
   const { zh, en } = identityProviders.words[provider]
   throw domainError('PROVIDER_NOT_CONFIGURED', `本平台尚未开通${zh}，请联系管理员。`, `${en} is not set up. Contact an administrator.`)
 }
+
+/** Returns the settings that an administrator may read. Parsing drops the secret. */
+export const withoutSecret = (settings: Omit<Settings, 'secret'> | undefined) =>
+  getProviderSettings.returns.shape.settings.parse(settings ?? null)
 
 /** The name that users see. */
 export const nameOf = (provider: ProviderCode, settings: Settings | undefined): LocalizedText =>
@@ -78,15 +83,17 @@ export const announce = (ctx: Context, top: Node, operation: string, change: Loc
 
 /**
  * Saves a provider's settings. The stored secret is kept only for the same address and client, so it cannot be sent elsewhere.
- * @throws DomainError INVALID
+ * @throws DomainError INVALID, STALE_VERSION
  */
 export async function saveSettings(
   ctx: Context,
   secrets: Secrets,
   top: Node,
   provider: ProviderCode,
-  input: BodyOf<typeof putProviderSettings>,
+  { version, ...input }: BodyOf<typeof putProviderSettings>,
 ): Promise<void> {
+  const read = async () => withoutSecret((await loadSettings(ctx, secrets)).get(provider))
+  await assertUnchanged(ctx, { key: `provider ${provider}`, version, read, next: withoutSecret(input) })
   const before = (await loadSettings(ctx, secrets)).get(provider)
   const isSameClient = before?.clientId === input.clientId && before.apiUrl === input.apiUrl
   const settings = { ...input, secret: input.secret ?? (isSameClient ? before.secret : '') }

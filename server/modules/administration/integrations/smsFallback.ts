@@ -1,9 +1,9 @@
 /** The daily limit of text messages that replace failed chat digests. Each one costs money, and a fault can affect every recipient. */
-import type { getSmsFallback } from '#contract/administration/integrations'
-import type { ReturnsOf } from '#contract/operation'
+import type { getSmsFallback, putSmsFallback } from '#contract/administration/integrations'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { holds, roleNames } from '#contract/roles'
 import { getTopOrganisation } from '#modules/directory/organisations'
-import { type Context, listPostHolders, type Node, notifyAll, put, type Services, sql } from '#platform'
+import { assertUnchanged, type Context, listPostHolders, type Node, notifyAll, put, type Services, sql, versionOf } from '#platform'
 import { dayOf } from '#rules'
 import { announce } from './settings.ts'
 
@@ -13,11 +13,14 @@ const defaultDailyLimit = 1000
 export async function loadSmsFallback(ctx: Context): Promise<ReturnsOf<typeof getSmsFallback>> {
   const row = await ctx.find(sql<{ dailyLimit: number | null; usedToday: number }>`
     select daily_limit, case when day = ${dayOf(ctx.now)} then used else 0 end as used_today from integrations.sms_fallback`)
-  return { dailyLimit: row?.dailyLimit ?? defaultDailyLimit, usedToday: row?.usedToday ?? 0 }
+  const dailyLimit = row?.dailyLimit ?? defaultDailyLimit
+  return { dailyLimit, usedToday: row?.usedToday ?? 0, version: versionOf(dailyLimit) }
 }
 
-/** @param dailyLimit messages a day; 0 turns the fallback off */
-export async function saveSmsFallback(ctx: Context, top: Node, dailyLimit: number): Promise<void> {
+/** Sets the messages a day; 0 turns the fallback off. @throws DomainError STALE_VERSION */
+export async function saveSmsFallback(ctx: Context, top: Node, { dailyLimit, version }: BodyOf<typeof putSmsFallback>): Promise<void> {
+  const read = async () => (await loadSmsFallback(ctx)).dailyLimit
+  await assertUnchanged(ctx, { key: 'sms fallback', version, read, next: dailyLimit })
   await ctx.query(put('integrations.sms_fallback', ['id'], { id: true, dailyLimit }))
   await announce(ctx, top, 'integrations.putSmsFallback', {
     zh: `将短信补发上限设为每日 ${dailyLimit} 条`,

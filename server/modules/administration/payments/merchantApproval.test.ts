@@ -8,6 +8,7 @@ import { createTestApp, type Person, type TestApp } from '#test-app'
 import { withApproval } from '../../../test/drivers/approvals.ts'
 import { enableSafeguards } from '../../../test/fixtures/safeguards.ts'
 import { type MockWechatPay, startMockWechatPay } from '../../../test/services/wechatPay.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let mock: MockWechatPay
@@ -30,6 +31,14 @@ test('the only administrator saves a merchant alone', async () => {
   await enableSafeguards(testApp)
   await admin.call(putMerchant, inputOf({ apiKey: 'a'.repeat(32) }))
   expect(await fetchMerchants()).toHaveLength(1)
+})
+
+test('a merchant based on an outdated version is refused', async () => {
+  await expectNoLostUpdate({
+    readVersion: async () => (await fetchMerchants())[0]?.version,
+    save: (which, version) => admin.ask(putMerchant, inputOf({ serialNumber: `AB0${which}`, version })),
+  })
+  await admin.call(putMerchant, inputOf({ apiKey: 'a'.repeat(32) }))
 })
 
 test('with a second person, every change that can redirect dues waits for approval', async () => {
@@ -95,8 +104,8 @@ test('direct and approved changes are audited with the network address', async (
   const rows = await testApp.inside((ctx) =>
     ctx.query(sql<{ purpose: string | null }>`select purpose from platform.audit where operation = ${putMerchant.id} and row_count > 0`),
   )
-  // The first save, the approved one, and its repetition by `withApproval`.
-  expect(rows.filter(({ purpose }) => purpose?.startsWith('IP '))).toHaveLength(3)
+  // The five saves of the only administrator, the approved one, and its repetition by `withApproval`.
+  expect(rows.filter(({ purpose }) => purpose?.startsWith('IP '))).toHaveLength(7)
 })
 
 test('a request for another AppID names the previous one', async () => {
@@ -122,4 +131,19 @@ test('an AppSecret and H5 payment wait for approval, and no stored request conta
   expect(mock.requests.at(-1)?.url.searchParams.get('secret')).toBe(mock.oauth.appSecret)
   const requests = await testApp.inside((ctx) => ctx.query(sql<{ askedSealed: Buffer }>`select asked_sealed from platform.agreement`))
   expect(requests.map(({ askedSealed }) => testApp.app.services.secrets.open(askedSealed)).join()).not.toContain(mock.oauth.appSecret)
+})
+
+test('an approval does not overwrite a change that was made after the request', async () => {
+  const colleague = await testApp.signIn('SYSTEM_ADMIN', '省委')
+  await enableSafeguards(testApp)
+  const version = (await fetchMerchants())[0]?.version
+  async function request(person: Person, appId: string) {
+    expect((await person.refusal(putMerchant, inputOf({ appId, version }))).code).toBe('AGREEMENT_NEEDED')
+    const { others } = await approver.call(listAgreements)
+    return { params: { agreementId: others.find(({ about }) => about.zh.includes(appId))?.id ?? '' }, body: { agreed: true } }
+  }
+  const [first, second] = [await request(admin, 'wx0000000000000071'), await request(colleague, 'wx0000000000000072')]
+  await approver.call(decideAgreement, second)
+  expect((await approver.refusal(decideAgreement, first)).code).toBe('STALE_VERSION')
+  expect((await fetchMerchants())[0]?.appId).toBe('wx0000000000000072')
 })

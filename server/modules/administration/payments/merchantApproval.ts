@@ -23,7 +23,7 @@ import {
 
 type PendingChange = ReturnsOf<typeof listMerchants>['pendingChanges'][number]
 type Keys = { privateKey: string; apiKey: string; appSecret: string }
-type Settings = Omit<BodyOf<typeof putMerchant>, 'pendingKeysId' | keyof Keys> & Keys & { merchantId: string }
+type Settings = Omit<BodyOf<typeof putMerchant>, 'pendingKeysId' | 'version' | keyof Keys> & Keys & { merchantId: string }
 /** The merchant to which keys belong, and the addresses that they reach. */
 type KeysTarget = Pick<Settings, 'merchantId' | 'apiUrl' | 'oauthApiUrl'>
 
@@ -131,15 +131,15 @@ async function describeChange(ctx: Context, before: Settings | undefined, after:
 }
 
 /**
- * Returns if the change is approved or needs no approval. A waiting request is stored with its pending keys.
+ * Returns if the change is approved or needs no approval. A waiting request is stored with its pending keys, and with
+ * its version, so that the approval cannot overwrite a later change.
  * @throws DomainError AGREEMENT_NEEDED, TOO_MANY_ATTEMPTS
  */
 export async function requireMerchantApproval(
   ctx: Context,
   secrets: Secrets,
   top: Node,
-  before: Settings | undefined,
-  after: Settings,
+  { before, after, version }: { before: Settings | undefined; after: Settings; version: number | undefined },
 ): Promise<void> {
   if (before !== undefined && listChanges(before, after).length === 0) return
   if (!(await areSafeguardsOn(ctx)) || !(await hasSecondPerson(ctx, top))) return
@@ -148,7 +148,10 @@ export async function requireMerchantApproval(
   const expiresAt = new Date(ctx.now.getTime() + keptDays * 86_400_000)
   const sealed = secrets.seal(JSON.stringify({ privateKey, apiKey, appSecret }))
   const storeWith = (next: Context) => next.query(put('payments.pending_keys', ['id'], { id, sealed, expiresAt }))
-  const asked = { params: { organisationId: top.id, merchantId }, body: { ...body, pendingKeysId: id } }
+  const asked = {
+    params: { organisationId: top.id, merchantId },
+    body: { ...body, pendingKeysId: id, ...(version !== undefined && { version }) },
+  }
   const about = await describeChange(ctx, before, after)
   await requireApproval(ctx, { secrets }, { operation: putMerchant, needs, node: top, about, asked, storeWith })
   await ctx.query(sql`delete from payments.pending_keys where id = ${id}`)

@@ -7,6 +7,7 @@ import { announceSettingsChange } from '#modules/administration/sms'
 import { findNode, nameOf } from '#modules/directory/organisations'
 import { collectsDues, committeesAbove, hasLedger } from '#modules/membership/dues'
 import {
+  assertUnchanged,
   type Context,
   domainError,
   DomainError,
@@ -20,6 +21,7 @@ import {
   type Secrets,
   type Services,
   sql,
+  versionOf,
 } from '#platform'
 import { dayOf } from '#rules'
 import { clearFault } from './faults.ts'
@@ -70,6 +72,22 @@ export const notifyUrlOf = ({ origin }: Services, merchantId: string): string =>
 export const findServiceAccountId = async (ctx: Context, secrets: Secrets): Promise<string | null> =>
   (await loadProviderSettings(ctx, secrets)).get('WECHAT')?.clientId ?? null
 
+const versionedFields = [
+  'committeeId',
+  'appId',
+  'serialNumber',
+  'publicKeyId',
+  'publicKey',
+  'apiUrl',
+  'enabled',
+  'h5Enabled',
+  'oauthApiUrl',
+] as const
+
+/** Lists the values that a merchant's version covers: those that an administrator edits, without the secrets. */
+const listVersionedValues = (merchant: Partial<Record<(typeof versionedFields)[number], unknown>> | undefined): unknown[] =>
+  versionedFields.map((field) => merchant?.[field])
+
 /** The merchants without their secrets. */
 export async function describeMerchants(ctx: Context, secrets: Secrets, top: Node): Promise<ReturnsOf<typeof listMerchants>> {
   const merchants = await loadMerchants(ctx, secrets)
@@ -78,6 +96,7 @@ export async function describeMerchants(ctx: Context, secrets: Secrets, top: Nod
       ({ privateKey: _privateKey, apiKey: _apiKey, appSecret: _appSecret, createdOn: _createdOn, fault, ...merchant }) => ({
         ...merchant,
         fault: fault && failures[fault],
+        version: versionOf(listVersionedValues(merchant)),
       }),
     ),
     idsWithAppSecret: merchants.filter(({ appSecret }) => appSecret !== '').map(({ merchantId }) => merchantId),
@@ -163,15 +182,18 @@ async function assertValid(ctx: Context, merchant: MerchantSettings): Promise<vo
 
 /**
  * Saves a merchant, and tells the other top administrators, because a changed merchant could divert money.
- * @throws DomainError INVALID, AGREEMENT_NEEDED
+ * @throws DomainError INVALID, STALE_VERSION, AGREEMENT_NEEDED
  */
 export async function saveMerchant(
   ctx: Context,
   secrets: Secrets,
   top: Node,
   merchantId: string,
-  { pendingKeysId, privateKey, apiKey, appSecret, h5Enabled, oauthApiUrl, ...input }: BodyOf<typeof putMerchant>,
+  body: BodyOf<typeof putMerchant>,
 ): Promise<void> {
+  const { version, pendingKeysId, privateKey, apiKey, appSecret, h5Enabled, oauthApiUrl, ...input } = body
+  const read = async () => listVersionedValues((await loadMerchants(ctx, secrets, merchantId))[0])
+  await assertUnchanged(ctx, { key: `merchant ${merchantId}`, version, read, next: listVersionedValues(body) })
   const [before] = await loadMerchants(ctx, secrets, merchantId)
   const kept = before?.apiUrl === input.apiUrl ? before : undefined
   const settings = {
@@ -188,7 +210,7 @@ export async function saveMerchant(
       : { privateKey: privateKey ?? kept?.privateKey ?? '', apiKey: apiKey ?? kept?.apiKey ?? '', appSecret: appSecret ?? keptSecret }
   const merchant = { ...settings, ...keys, createdOn: before?.createdOn ?? dayOf(ctx.now) }
   await assertValid(ctx, merchant)
-  await requireMerchantApproval(ctx, secrets, top, before, { ...settings, ...keys })
+  await requireMerchantApproval(ctx, secrets, top, { before, after: { ...settings, ...keys }, version })
   await storeMerchant(ctx, secrets, merchant)
   const change = { zh: `修改了微信支付商户${merchantId}`, en: `changed the WeChat Pay merchant ${merchantId}` }
   await announceSettingsChange(ctx, top, 'payments.putMerchant', change, {

@@ -1,7 +1,8 @@
 /** The display name and logo that an installation shows in place of the product's own. */
 import type { z } from 'zod'
-import type { Branding } from '#contract/administration/setup'
-import { type Context, type Node, assertNoTransaction, sql, validationError, loadSharp } from '#platform'
+import type { Branding, putDisplayName } from '#contract/administration/setup'
+import type { BodyOf } from '#contract/operation'
+import { assertUnchanged, type Context, type Node, assertNoTransaction, sql, validationError, loadSharp, versionOf } from '#platform'
 
 /** The smallest size that browsers accept for a home-screen icon. */
 const logoPixels = 192
@@ -46,6 +47,18 @@ export async function saveBranding(
   await ctx.query(sql`update setup.installation set ${assignment}`)
   if ('brandColour' in change) await ctx.query(sql`update setup.installation set brand_colour = ${change.brandColour}`)
   ctx.happened('setup.branding.changed', top, top.id)
+}
+
+const pickNameAndColour = ({ displayName, brandColour }: z.output<typeof Branding>) => ({ displayName, brandColour })
+
+export const displayNameVersionOf = (branding: z.output<typeof Branding>): number => versionOf(pickNameAndColour(branding))
+
+/** Saves the display name, and the colour if it is given. @throws DomainError STALE_VERSION */
+export async function saveDisplayName(ctx: Context, top: Node, { version, ...change }: BodyOf<typeof putDisplayName>): Promise<void> {
+  const read = async () => pickNameAndColour(await getBranding(ctx))
+  const brandColour = change.brandColour === undefined ? (await read()).brandColour : change.brandColour
+  await assertUnchanged(ctx, { key: 'display name', version, read, next: { ...change, brandColour } })
+  await saveBranding(ctx, top, change)
 }
 
 /** Builds the web app manifest, which gives the home-screen shortcut its name and icon. Source: W3C Web Application Manifest. */

@@ -4,7 +4,7 @@ import { assertTopOrganisation } from '#modules/directory/organisations'
 import { getPublicSite } from '#modules/administration/site'
 import { findDemoPercent, findOldDemoDay } from '#modules/portal/identity'
 import { done, handle, type RouteHandler, handleInSteps, type Services } from '#platform'
-import { getBranding, getLogo, manifestOf, resizeLogo, saveBranding } from './branding.ts'
+import { displayNameVersionOf, getBranding, getLogo, manifestOf, resizeLogo, saveBranding, saveDisplayName } from './branding.ts'
 import { finishSetup, getChecklist } from './checklist.ts'
 import { initialise } from './initialise.ts'
 import { assertSetupToken } from './link.ts'
@@ -25,6 +25,7 @@ export const routes = (services: Services): RouteHandler[] => [
     const [branding, site] = await Promise.all([getBranding(ctx), getPublicSite(ctx)])
     return {
       ...branding,
+      displayNameVersion: branding.needsSetup ? undefined : displayNameVersionOf(branding),
       site: branding.needsSetup ? undefined : site,
       ...(services.demo && { isDemo: true as const, demoPercent: await findDemoPercent(ctx), oldDemoCreatedOn: await findOldDemoDay(ctx) }),
     }
@@ -33,7 +34,7 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.getManifest, async (ctx, { query }) => manifestOf(await getBranding(ctx), query.app)),
   handle(contract.putDisplayName, (ctx, { node, body }) => {
     assertTopOrganisation(node)
-    return done(saveBranding(ctx, node, body))
+    return done(saveDisplayName(ctx, node, body))
   }),
   handleInSteps(contract.putLogo, async ({ node, body }, within) => {
     assertTopOrganisation(node)

@@ -7,6 +7,7 @@ import { proposedSignInPolicy } from '#contract/portal/signInPolicy'
 import * as contract from '#contract/administration/setup'
 import { createTestApp, type TestApp } from '#test-app'
 import { createSetupToken } from './link.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 beforeAll(async () => {
@@ -63,6 +64,10 @@ test(
     const picture = await sharp({ create: { width: 600, height: 300, channels: 3, background: '#c8161d' } })
       .jpeg()
       .toBuffer()
+    await expectNoLostUpdate({
+      readVersion: async () => (await stranger.call(contract.getBranding)).displayNameVersion,
+      save: (which, version) => admin.ask(contract.putDisplayName, { params, body: { displayName: `党建${which}`, version } }),
+    })
     await admin.call(contract.putDisplayName, { params, body: { displayName: '琼海党建', brandColour: '#1a66cc' } })
     await admin.call(contract.putDisplayName, { params, body: { displayName: '琼海党建' } })
     expect(await stranger.call(contract.getBranding), 'an omitted colour is kept').toMatchObject({ brandColour: '#1a66cc' })

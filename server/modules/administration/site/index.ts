@@ -18,7 +18,7 @@ export const site: Module = {
       return loadSiteSettings(ctx)
     }),
     handle(contract.putSiteDetails, (ctx, { node, body }) => done(putDetails(ctx, node, body))),
-    handle(contract.putSiteNotice, (ctx, { node, body }) => done(putNotice(ctx, node, body))),
+    handle(contract.putSiteNotice, (ctx, { node, body: { version, ...notice } }) => done(putNotice(ctx, node, notice, version))),
     handle(contract.withdrawSiteNotice, (ctx, { node }) => done(putNotice(ctx, node, null))),
   ],
   hooks: [caseStepsHook.implement('platform-feedback', feedbackHooks)],

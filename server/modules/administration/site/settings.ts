@@ -3,7 +3,17 @@ import { isDeepStrictEqual } from 'node:util'
 import type { getSiteSettings } from '#contract/administration/site'
 import type { ReturnsOf } from '#contract/operation'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import { advisoryLock, checkIdempotency, type Context, type Node, sql, update, validationError } from '#platform'
+import {
+  advisoryLock,
+  assertUnchanged,
+  checkIdempotency,
+  type Context,
+  type Node,
+  sql,
+  update,
+  validationError,
+  versionOf,
+} from '#platform'
 
 type Settings = ReturnsOf<typeof getSiteSettings>
 export type SiteDetails = Settings['details']
@@ -15,10 +25,14 @@ const hasEnded = ({ endsAt }: SiteNotice, now: Date): boolean => endsAt !== null
 export async function loadSiteSettings(ctx: Context): Promise<Settings> {
   const { notice, ...details } = await ctx.get(sql<SiteDetails & Pick<Settings, 'notice'>>`
     select operator, contact, icp_number, police_number, app_number, version, notice from site.settings`)
+  const noticeVersion = versionOf(notice)
   return notice !== null && hasEnded(notice, ctx.now)
-    ? { details, notice: null, endedNotice: notice }
-    : { details, notice, endedNotice: null }
+    ? { details, notice: null, endedNotice: notice, noticeVersion }
+    : { details, notice, endedNotice: null, noticeVersion }
 }
+
+const findStoredNotice = async (ctx: Context): Promise<SiteNotice | null> =>
+  (await ctx.get(sql<Pick<Settings, 'notice'>>`select notice from site.settings`)).notice
 
 /** @throws DomainError KIND_NOT_APPLICABLE below the top organisation, STALE_VERSION */
 export async function putDetails(ctx: Context, top: Node, { version, ...content }: SiteDetails): Promise<void> {
@@ -41,11 +55,12 @@ function assertValidEnd(notice: SiteNotice, now: Date): void {
 
 /**
  * Replaces the notice; null withdraws it.
- * @throws DomainError KIND_NOT_APPLICABLE below the top organisation, INVALID
+ * @throws DomainError KIND_NOT_APPLICABLE below the top organisation, INVALID, STALE_VERSION
  */
-export async function putNotice(ctx: Context, top: Node, notice: SiteNotice | null): Promise<void> {
+export async function putNotice(ctx: Context, top: Node, notice: SiteNotice | null, version?: number): Promise<void> {
   assertTopOrganisation(top)
   if (notice !== null) assertValidEnd(notice, ctx.now)
+  await assertUnchanged(ctx, { key: 'site notice', version, read: () => findStoredNotice(ctx), next: notice })
   if (isDeepStrictEqual((await loadSiteSettings(ctx)).notice, notice)) return
   await ctx.query(sql`update site.settings set notice = ${notice && JSON.stringify(notice)}::text::jsonb`)
   if (notice === null) ctx.happened('site.notice.withdrawn', top, top.id)

@@ -7,6 +7,7 @@ import { getProcedure } from '#contract/core/procedures'
 import { listMyTasks } from '#contract/portal/tasks'
 import { setClock } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let admin: Person
@@ -86,4 +87,15 @@ test('a fifth unanswered message from one account is refused', async () => {
   const user = await testApp.signIn('RECORDER', '丙村党支部')
   for (let n = 0; n < 4; n++) await user.call(openMyCase, newFeedback())
   expect((await user.refusal(openMyCase, newFeedback())).fields[0]?.path).toBe('body.procedure')
+})
+
+test('a notice based on an outdated version is refused', async () => {
+  await expectNoLostUpdate({
+    readVersion: async () => (await admin.call(getSiteSettings, { params })).noticeVersion,
+    save: (which, version) =>
+      admin.ask(putSiteNotice, {
+        params,
+        body: { kind: 'SHUTDOWN', text: `停服公告${which}`, startsAt: maintenance.startsAt, endsAt: null, version },
+      }),
+  })
 })

@@ -16,21 +16,22 @@ import {
   type Services,
   sql,
   type RunInTransaction,
+  versionOf,
 } from '#platform'
 import { defaultTimeoutMs } from './gateway.ts'
 import { resolveLink } from './links.ts'
 import { findEntry, findFault, findLastTest, recordTry, searchLog } from './log.ts'
 import { providers } from './providers/index.ts'
 import { explain } from './reasons.ts'
-import { findSavedSettings, findSettings, removeSettings, saveSettings } from './settings.ts'
+import { findSavedSettings, findSettings, removeSettings, saveSettings, withoutSecret } from './settings.ts'
 
 const testsAnHour = 20
 
 async function getOverview(ctx: Context, services: Services): Promise<ReturnsOf<typeof contract.getSmsSettings>> {
-  const saved = await findSavedSettings(ctx, services)
+  const settings = withoutSecret(await findSavedSettings(ctx, services))
   return {
-    // Parsing drops the secret.
-    settings: contract.SmsOverview.shape.settings.parse(saved ?? null),
+    settings,
+    version: versionOf(settings),
     hasSmsUrl: services.smsUrl !== undefined,
     lastTest: (await findLastTest(ctx, services.secrets)) ?? null,
     fault: (await findFault(ctx))?.explanation ?? null,

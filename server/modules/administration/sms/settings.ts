@@ -2,8 +2,9 @@
 import { randomUUID } from 'node:crypto'
 import type { BodyOf } from '#contract/operation'
 import { holds, roleNames } from '#contract/roles'
-import { type putSmsSettings, smsProviders } from '#contract/administration/sms'
+import { type putSmsSettings, SmsOverview, smsProviders } from '#contract/administration/sms'
 import {
+  assertUnchanged,
   auditWithAddress,
   type Context,
   DomainError,
@@ -28,6 +29,9 @@ export async function findSavedSettings(ctx: Context, { secrets }: Pick<Keys, 's
   const row = await ctx.find(sql<{ sealed: Buffer }>`select sealed from sms.setting`)
   return row && (JSON.parse(secrets.open(row.sealed)) as Settings)
 }
+
+/** Returns the settings that an administrator may read. Parsing drops the secret. */
+export const withoutSecret = (settings: Settings | undefined) => SmsOverview.shape.settings.parse(settings ?? null)
 
 /** Returns the active settings: those saved on the console, or else `SMS_URL`. */
 export async function findSettings(ctx: Context, keys: Keys): Promise<Settings | undefined> {
@@ -91,9 +95,17 @@ const announceChange = (ctx: Context, top: Node, operation: string, change: Loca
 
 /**
  * Saves the settings. The stored secret is kept only for the same provider, endpoint and account, so it cannot be sent elsewhere.
- * @throws DomainError INVALID
+ * @throws DomainError INVALID, STALE_VERSION
  */
-export async function saveSettings(ctx: Context, keys: Keys, top: Node, input: BodyOf<typeof putSmsSettings>): Promise<void> {
+export async function saveSettings(
+  ctx: Context,
+  keys: Keys,
+  top: Node,
+  { version, ...input }: BodyOf<typeof putSmsSettings>,
+): Promise<void> {
+  const read = async () => withoutSecret(await findSavedSettings(ctx, keys))
+  const { secret: _secret, ...next } = input
+  await assertUnchanged(ctx, { key: 'sms settings', version, read, next })
   const before = await findSavedSettings(ctx, keys)
   const isSameAccount = (['provider', 'endpoint', 'account', 'certificateSha256'] as const).every(
     (field) => before?.[field] === input[field],

@@ -16,6 +16,7 @@ import {
   startMockTencent,
 } from '../../../test/services/smsProviders.ts'
 import { createSmsGateway, getSmsStatus } from './index.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let admin: Person
@@ -333,4 +334,12 @@ test('the log is paged, and entries older than 90 days are deleted except the la
   await testApp.inside((ctx) => ctx.query(sql`update sms.message set at = at - interval '91 days'`))
   await runJob('sms.deleteOld')
   expect(await log()).toMatchObject([{ id: first.items[0]?.id }])
+})
+
+test('settings based on an outdated version are refused', async () => {
+  const body = { provider: 'GATEWAY', endpoint: 'https://sms.invalid', secret: 'secret' } as const
+  await expectNoLostUpdate({
+    readVersion: async () => (await admin.call(contract.getSmsSettings, { params })).version,
+    save: (which, version) => admin.ask(contract.putSmsSettings, { params, body: { ...body, signature: `组织部${which}`, version } }),
+  })
 })

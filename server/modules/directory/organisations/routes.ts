@@ -1,6 +1,6 @@
 import * as contract from '#contract/directory/organisations'
 import { putParticulars } from '#contract/directory/particulars'
-import { handle, type RouteHandler, type Services } from '#platform'
+import { assertUnchanged, handle, type RouteHandler, type Services, versionOf } from '#platform'
 import * as change from './change.ts'
 import { correctBasics } from './correct.ts'
 import { findGoLiveDay, setGoLiveDay } from './goLive.ts'
@@ -33,11 +33,14 @@ export function routes(services: Services): RouteHandler[] {
     handle(contract.listChanges, (ctx, { node, query }) => change.listChangeDocuments(ctx, node, query.cursor, query.limit)),
     handle(contract.getGoLiveDay, async (ctx, { node }) => {
       assertTopOrganisation(node)
-      return { day: await findGoLiveDay(ctx) }
+      const day = await findGoLiveDay(ctx)
+      return { day, version: versionOf(day) }
     }),
-    handle(contract.putGoLiveDay, async (ctx, { node, body }) => {
-      await setGoLiveDay(ctx, node, body.day)
-      return body
+    handle(contract.putGoLiveDay, async (ctx, { node, body: { day, version } }) => {
+      assertTopOrganisation(node)
+      await assertUnchanged(ctx, { key: 'go-live day', version, read: () => findGoLiveDay(ctx, node), next: day })
+      await setGoLiveDay(ctx, node, day)
+      return { day }
     }),
   ]
 }

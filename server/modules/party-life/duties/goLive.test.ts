@@ -5,6 +5,7 @@ import { getGoLiveDay, putGoLiveDay } from '#contract/directory/organisations'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addMonths, type DutyContext, dayOf, calculateDuties } from '#rules'
 import { backdatePosts } from '../../../test/drivers/gathering.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 const today = dayOf(new Date())
 let testApp: TestApp
@@ -28,11 +29,11 @@ async function missedAfterSetting(day: string): Promise<string[]> {
 
 test('changing the go-live day recomputes which months were missed', async () => {
   const params = { organisationId: testApp.node('省委').id }
-  expect(await department.call(getGoLiveDay, { params })).toEqual({ day: null })
+  expect(await department.call(getGoLiveDay, { params })).toMatchObject({ day: null })
   const month = addMonths(today, -4).slice(0, 7)
   expect((await missedAfterSetting(`${month}-01`))[0]).toBe(month)
   expect(await missedAfterSetting(today)).toEqual([])
-  expect(await department.call(getGoLiveDay, { params })).toEqual({ day: today })
+  expect(await department.call(getGoLiveDay, { params })).toMatchObject({ day: today })
 })
 
 test('the department of a lower organisation cannot set it', async () => {
@@ -71,4 +72,12 @@ test.each([
 test('a branch without a recorded term is asked for that, and not called vacant', () => {
   const duty = calculateDuties(branch, [], '2026-03-10').find(({ ruleId }) => ruleId === 'ORG-NO-COMMITTEE')
   expect(duty?.sentence.zh).toMatch(/^尚未登记届次和班子/)
+})
+
+test('a go-live day based on an outdated version is refused', async () => {
+  const params = { organisationId: testApp.node('省委').id }
+  await expectNoLostUpdate({
+    readVersion: async () => (await department.call(getGoLiveDay, { params })).version,
+    save: (which, version) => department.ask(putGoLiveDay, { params, body: { day: addMonths(today, 1 + which), version } }),
+  })
 })

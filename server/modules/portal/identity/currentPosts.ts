@@ -24,6 +24,7 @@ import {
   invalidCursor,
   retractNotifications,
   successorNoticeKey,
+  versionOf,
 } from '#platform'
 import { maskPhone } from '#rules'
 import { assertHasSuccessor } from './lastApprover.ts'
@@ -70,6 +71,7 @@ const serializeCurrentPost = (ctx: Context, { secrets }: Services, node: Node, r
   personName: row.personName,
   phoneMasked: maskPhone(secrets.open(row.sealed)),
   mayEnd: mayEnd(ctx, row.role, row.nodeId),
+  version: versionOf({ from: row.from, until: row.until }),
   takesTwo: apart.includes(row.role),
 })
 

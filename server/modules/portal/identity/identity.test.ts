@@ -2,14 +2,15 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import { listDemoPeople, listSessions, me, requestCode, revokeSession, setPassword, signIn, signOut } from '#contract/portal/identity'
-import { grantPost } from '#contract/portal/posts'
+import { grantPost, listPosts } from '#contract/portal/posts'
 import { getMember, putMember } from '#contract/directory/members'
-import { listNotifications } from '#contract/portal/notifications'
+import { getNotificationChoices, listNotifications, putNotificationChoices } from '#contract/portal/notifications'
 import { getOrganisation } from '#contract/directory/organisations'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sessionCookie, sql } from '#platform'
 import { withApproval } from '../../../test/drivers/approvals.ts'
 import { memberBody } from '../../../test/drivers/membership.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let securityAdmin: Person
@@ -374,4 +375,27 @@ describe('posts', () => {
 
 test('lists no demo users outside demo mode', async () => {
   expect(await testApp.stranger.call(listDemoPeople)).toEqual({ zone: 'extranet', items: [] })
+})
+
+test('reminder settings based on an outdated version are refused', async () => {
+  const person = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  await expectNoLostUpdate({
+    readVersion: async () => (await person.call(getNotificationChoices)).version,
+    save: (which, version) => person.ask(putNotificationChoices, { body: { muted: ['meetings.notice'], digest: which === 0, version } }),
+  })
+})
+
+test('new dates for a post are refused if they are based on an outdated version', async () => {
+  const [phone, postId] = [nextPhone(), randomUUID()]
+  const organisationId = testApp.node('乙村党支部').id
+  await grant(phone, 'RECORDER', { postId, at: '乙村党支部' })
+  await expectNoLostUpdate({
+    readVersion: async () =>
+      (await securityAdmin.call(listPosts, { params: { organisationId } })).items.find(({ id }) => id === postId)?.version,
+    save: (which, version) =>
+      securityAdmin.ask(grantPost, {
+        params: { organisationId, postId },
+        body: { phone, name: '李阿普', role: 'RECORDER', from: `2026-02-1${which}`, until: null, version },
+      }),
+  })
 })

@@ -4,6 +4,8 @@ import * as contract from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
 import { withCaseSubjects } from '#modules/core/cases'
 import {
+  assertUnchanged,
+  type Context,
   domainError,
   loadChannelSettings,
   setSmsEnabled,
@@ -20,10 +22,17 @@ import {
   sql,
   subscribeToPush,
   unsubscribeFromPush,
+  versionOf,
 } from '#platform'
 import { isReadableNotificationSql } from './staff/readableNotifications.ts'
 
 type Notification = z.output<typeof contract.Notification>
+type Choices = z.output<typeof contract.NotificationChoices>
+
+async function loadChoices(ctx: Context): Promise<Choices> {
+  const row = await ctx.find(sql<Choices>`select muted, digest from platform.notification_choice where account_id = ${ctx.account.id}`)
+  return row ?? { muted: [], digest: true }
+}
 
 export function inboxRoutes({ secrets, demo, tasks, zone }: Services): RouteHandler[] {
   /**
@@ -61,13 +70,13 @@ export function inboxRoutes({ secrets, demo, tasks, zone }: Services): RouteHand
       return { done: true as const }
     }),
     handle(contract.getNotificationChoices, async (ctx) => {
-      const [row] = await ctx.last(sql<z.output<typeof contract.NotificationChoices>>`
-        select muted, digest from platform.notification_choice where account_id = ${ctx.account.id}`)
-      return row ?? { muted: [], digest: true }
+      const choices = await loadChoices(ctx)
+      return { ...choices, version: versionOf(choices) }
     }),
-    handle(contract.putNotificationChoices, async (ctx, { body }) => {
-      await ctx.last(put('platform.notification_choice', ['accountId'], { accountId: ctx.account.id, ...body }))
-      return body
+    handle(contract.putNotificationChoices, async (ctx, { body: { version, ...choices } }) => {
+      await assertUnchanged(ctx, { key: `notification choices ${ctx.account.id}`, version, read: () => loadChoices(ctx), next: choices })
+      await ctx.last(put('platform.notification_choice', ['accountId'], { accountId: ctx.account.id, ...choices }))
+      return choices
     }),
     handle(contract.getChannels, async (ctx) => ({ ...(await loadChannelSettings(ctx)), pushKey: pushKeyOf(secrets), onlyShown: demo })),
     handle(contract.putSms, (ctx, { body }) => {

@@ -8,6 +8,7 @@ import { requestStaffingCheck } from '#modules/core/staffing'
 import { hasMembers } from '#modules/directory/members'
 import { directlyBelow } from '#modules/directory/organisations'
 import {
+  assertUnchanged,
   domainError,
   type Context,
   DomainError,
@@ -128,6 +129,11 @@ export async function grantSinglePost(
   const grantee = await identifyGrantee(ctx, services, branch, { name, phone }, body.checkName)
   const { accountId, subjectId, linksOtherName } = grantee
   if (accountId === ctx.account.id) throw selfGrantError()
+  const read = () =>
+    ctx.find(
+      sql<Pick<typeof body, 'from' | 'until'>>`select from_day as "from", until_day as until from platform.post where id = ${postId}`,
+    )
+  await assertUnchanged(ctx, { key: `post ${postId}`, version: body.version, read, next: { from, until } })
   const existingPosts = await ctx.query(sql<{
     id: string
     accountId: string

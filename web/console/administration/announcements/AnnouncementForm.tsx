@@ -1,15 +1,12 @@
 import { Button } from 'antd'
 import type { KeyboardEvent, ReactElement } from 'react'
-import {
-  announcementLimits as limits,
-  correctAnnouncement,
-  getSentAnnouncement,
-  putAnnouncement,
-} from '#contract/administration/announcements'
+import { announcementLimits as limits, correctAnnouncement, putAnnouncement } from '#contract/administration/announcements'
+import { organisationKinds } from '#contract/directory/organisations'
+import { roleNames } from '#contract/roles'
 import { addDays } from '#rules'
 import { call } from '../../../shared/client.ts'
-import { momentAt } from '../../../shared/dates.ts'
-import { useT } from '../../../shared/i18n.ts'
+import { formatDateTime, momentAt } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
 import { AttachmentsField } from '../../ui/field/AttachmentsField.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -18,11 +15,13 @@ import { MomentField } from '../../ui/field/MomentField.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { AudienceFields, type Sent, useDefaultAudience } from './AudienceFields.tsx'
 
-interface Values extends Pick<Sent, 'title' | 'text' | 'files' | 'dueOn' | 'allowsForwarding' | 'audience' | 'organisations' | 'note'> {
+interface Values extends Pick<Sent, 'title' | 'text' | 'files' | 'dueOn' | 'allowsForwarding' | 'note'> {
+  /** One value, so that a merge cannot pair one user's ids with the other's names. */
+  recipients: Pick<Sent, 'audience' | 'organisations'>
   isDraft: boolean
   isScheduled: boolean
   sendAt: string
-  version?: number
+  version: number | undefined
 }
 
 interface AnnouncementFormProps {
@@ -46,25 +45,45 @@ function preventImplicitSubmit(event: KeyboardEvent): void {
 /** Writes a new announcement, edits an unsent one, or corrects a sent one. */
 export function AnnouncementForm({ id, saved, onDone, onLeave }: AnnouncementFormProps): ReactElement {
   const t = useT()
+  const language = useLanguage()
   const params = { announcementId: id }
   const corrects = saved?.state === 'SENT'
   const tomorrow = momentAt(addDays(useToday(), 1), '09:00')
   const blank = { title: '', text: '', files: [], dueOn: null, allowsForwarding: true, note: '', ...useDefaultAudience() }
-  const toValues = (from?: Sent): Values => ({
-    ...(from ?? blank),
-    isDraft: false,
-    isScheduled: Boolean(from?.sendAt),
-    sendAt: from?.sendAt ?? tomorrow,
-  })
+  function toValues(from?: Sent): Values {
+    const { title, text, files, dueOn, allowsForwarding, note, audience, organisations } = from ?? blank
+    const schedule = { isDraft: false, isScheduled: Boolean(from?.sendAt), sendAt: from?.sendAt ?? tomorrow }
+    return {
+      title,
+      text,
+      files,
+      dueOn,
+      allowsForwarding,
+      note,
+      recipients: { audience, organisations },
+      ...schedule,
+      version: from?.version,
+    }
+  }
+  const formatRecipients = ({ audience, organisations }: Values['recipients']): string =>
+    [
+      organisations.length === 0
+        ? [t(audience.includesBelow ? 'announcements.audience.all' : 'announcements.audience.direct')]
+        : [...organisations.map(({ name }) => name), ...(audience.includesBelow ? [t('announcements.audience.includesBelow')] : [])],
+      audience.kinds.map((kind) => t(organisationKinds.words[kind])),
+      audience.roles.map((role) => t(roleNames.words[role])),
+    ]
+      .flat()
+      .join('\n')
   const draft = useDraft(`announcement.${id}`, toValues(saved))
   const { value, change } = draft
   const action = useAsyncAction((values: Values) => {
-    const { title, text, dueOn, files, version, note, audience, allowsForwarding, isDraft, isScheduled, sendAt } = values
+    const { title, text, dueOn, files, version, note, recipients, allowsForwarding, isDraft, isScheduled, sendAt } = values
     const content = { title, text, dueOn, fileIds: files.map(({ fileId }) => fileId) }
     if (corrects) return call(correctAnnouncement, { params, body: { ...content, note, version: version ?? 0 } })
     return call(putAnnouncement, {
       params,
-      body: { ...content, audience, allowsForwarding, isDraft, version, sendAt: isScheduled ? sendAt : null },
+      body: { ...content, audience: recipients.audience, allowsForwarding, isDraft, version, sendAt: isScheduled ? sendAt : null },
     })
   })
   const label = t(corrects ? 'announcements.correct' : saved ? 'announcements.edit' : 'announcements.create')
@@ -78,7 +97,10 @@ export function AnnouncementForm({ id, saved, onDone, onLeave }: AnnouncementFor
         onSend={action.run}
         onDone={onDone}
         onLeave={onLeave}
-        readAgain={async () => toValues(await call(getSentAnnouncement, { params }))}
+        conflictLabels={{
+          recipients: { label: t('announcements.audience.title'), format: formatRecipients },
+          sendAt: { label: t('announcements.sendAt'), format: (moment) => formatDateTime(moment, language) },
+        }}
         submitLabel={t(corrects ? 'announcements.sendCorrection' : value.isScheduled ? 'announcements.schedule' : 'announcements.send')}
         renderMore={(send) =>
           !corrects && (
@@ -116,7 +138,7 @@ export function AnnouncementForm({ id, saved, onDone, onLeave }: AnnouncementFor
           },
         }}
       >
-        {!corrects && <AudienceFields value={value} onChange={change} />}
+        {!corrects && <AudienceFields value={value.recipients} onChange={(recipients) => change({ recipients })} />}
       </Form>
     </section>
   )

@@ -55,7 +55,8 @@ function MappingForm({ detail, proposed, onCancelled }: MappingProps & { propose
       headerLine,
       fields: columns.map(({ field }) => field),
     }))
-    saving.run({ params: { importId: detail.id }, body: { sheets: mapping, acknowledgeUnused } }).catch(() => {})
+    // `ImportFlow` closes this step when the version changes, so this is the version that the user started from.
+    saving.run({ params: { importId: detail.id }, body: { sheets: mapping, acknowledgeUnused, version: detail.version } }).catch(() => {})
   }
   return (
     <>

@@ -3,8 +3,10 @@ import { Alert, Button, Card, Flex, Form, Input } from 'antd'
 import { type ReactElement, type ReactNode, useId, useState } from 'react'
 import type { z } from 'zod'
 import type { TestResult } from '#contract/administration/integrations'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
+import { useMemoryDraft } from '../sms/useMemoryDraft.ts'
 import '../sms/sms.css'
 
 export interface CredentialField<Name extends string> {
@@ -15,6 +17,10 @@ export interface CredentialField<Name extends string> {
   isSecret?: boolean
   isMultiline?: boolean
   disabled?: boolean
+  /** Words the value in a conflict with another user's edit. */
+  format?: (value: string) => string
+  /** The form does not show it, but sends it and names it in a conflict. */
+  isHidden?: boolean
   /** Replaces the text input. */
   render?: (props: { id: string; value: string; onChange: (value: string) => void }) => ReactNode
 }
@@ -22,8 +28,10 @@ export interface CredentialField<Name extends string> {
 interface CredentialsFormProps<Name extends string> {
   fields: readonly CredentialField<Name>[]
   saved: Partial<Record<Name, string>> | undefined
-  /** Gets the values without the empty secrets. */
-  onSave: (values: Record<Name, string>) => Promise<unknown>
+  /** The version of `saved`; undefined for a new record. */
+  version: number | undefined
+  /** Gets the values without the empty secrets, and the version that the user started from. */
+  onSave: (values: Record<Name, string>, version: number | undefined) => Promise<unknown>
   onTest: () => Promise<z.output<typeof TestResult>>
   /** More buttons, once it is saved. */
   children?: ReactNode
@@ -32,19 +40,26 @@ interface CredentialsFormProps<Name extends string> {
 export function CredentialsForm<Name extends string>({
   fields,
   saved,
+  version,
   onSave,
   onTest,
   children,
 }: CredentialsFormProps<Name>): ReactElement {
   const t = useT()
   const formId = useId()
-  const [changes, setChanges] = useState<Partial<Record<Name, string>>>({})
+  const draft = useMemoryDraft<Record<string, string | number | undefined>>({
+    ...Object.fromEntries(fields.map(({ name }) => [name, saved?.[name] ?? ''])),
+    version,
+  })
   const [result, setResult] = useState<{ ok: boolean; text: string }>()
-  const valueOf = (name: Name): string => changes[name] ?? saved?.[name] ?? ''
+  const valueOf = (name: Name): string => String(draft.value[name])
   const saving = useAsyncAction(async () => {
     setResult(undefined)
     const filled = fields.filter(({ name, isSecret }) => isSecret !== true || valueOf(name) !== '')
-    await onSave(Object.fromEntries(filled.map(({ name }) => [name, valueOf(name)])) as Record<Name, string>)
+    await onSave(
+      Object.fromEntries(filled.map(({ name }) => [name, valueOf(name)])) as Record<Name, string>,
+      draft.value['version'] as number | undefined,
+    )
   })
   const testing = useAsyncAction(async () => {
     setResult(undefined)
@@ -53,14 +68,20 @@ export function CredentialsForm<Name extends string>({
   })
   async function save(): Promise<void> {
     await saving.run(undefined)
-    setChanges({})
+    draft.clear()
     setResult({ ok: true, text: t('integrations.form.saved') })
   }
   const problem = saving.problem ?? testing.problem
+  // A secret needs no label: its stored value is never loaded, so it cannot conflict.
+  const labels = Object.fromEntries(
+    fields
+      .filter(({ isSecret }) => isSecret !== true)
+      .map(({ name, label, format }) => [name, format ? { label, format: (value: unknown) => format(String(value)) } : label]),
+  )
 
   function renderField({ name, label, hint, isSecret, isMultiline, disabled, render }: CredentialField<Name>): ReactElement {
     const help = saving.problem?.of(`body.${name}`) ?? saving.problem?.of(`path.${name}`)
-    const control = { id: `${formId}${name}`, value: valueOf(name), onChange: (value: string) => setChanges({ ...changes, [name]: value }) }
+    const control = { id: `${formId}${name}`, value: valueOf(name), onChange: (value: string) => draft.change({ [name]: value }) }
     const input = {
       ...control,
       disabled,
@@ -80,9 +101,11 @@ export function CredentialsForm<Name extends string>({
   return (
     <Card>
       <Form layout="vertical" onFinish={() => void save().catch(() => {})}>
-        <div className="sms-fields">{fields.map(renderField)}</div>
+        <div className="sms-fields">{fields.filter(({ isHidden }) => isHidden !== true).map(renderField)}</div>
         <Flex vertical gap={12}>
-          {problem && <Alert type={problem.code === 'AGREEMENT_NEEDED' ? 'info' : 'error'} showIcon title={problem.message} />}
+          <EditConflict edit={draft} labels={labels} problem={problem}>
+            {problem && <Alert type={problem.code === 'AGREEMENT_NEEDED' ? 'info' : 'error'} showIcon title={problem.message} />}
+          </EditConflict>
           {result && <Alert type={result.ok ? 'success' : 'warning'} showIcon title={result.text} />}
           <Flex gap={8} wrap>
             <Button type="primary" htmlType="submit" loading={saving.busy}>
@@ -90,11 +113,7 @@ export function CredentialsForm<Name extends string>({
             </Button>
             {saved !== undefined && (
               <>
-                <Button
-                  loading={testing.busy}
-                  disabled={Object.keys(changes).length > 0}
-                  onClick={() => void testing.run(undefined).catch(() => {})}
-                >
+                <Button loading={testing.busy} disabled={draft.changed} onClick={() => void testing.run(undefined).catch(() => {})}>
                   {t('integrations.form.test')}
                 </Button>
                 {children}

@@ -22,7 +22,7 @@ import { type CredentialField, CredentialsForm } from './CredentialsForm.tsx'
 import { SmsFallback } from './SmsFallback.tsx'
 import { VerificationFiles } from './VerificationFiles.tsx'
 
-type FieldName = keyof BodyIn<typeof putProviderSettings>
+type FieldName = Exclude<keyof BodyIn<typeof putProviderSettings>, 'version'>
 
 /** In the order of the tabs. */
 const fieldNames: Record<ProviderCode, FieldName[]> = {
@@ -64,7 +64,7 @@ function ProviderSettings({ provider }: { provider: ProviderCode }): ReactElemen
   })
   return (
     <QueryBoundary request={request}>
-      {({ settings, callbackUrl, linkedAccounts, fault }) => (
+      {({ settings, version, callbackUrl, linkedAccounts, fault }) => (
         <div className="sms-settings">
           <Alert
             showIcon
@@ -78,7 +78,8 @@ function ProviderSettings({ provider }: { provider: ProviderCode }): ReactElemen
           <CredentialsForm
             fields={fields}
             saved={settings ?? undefined}
-            onSave={(body) => call(putProviderSettings, { params, body })}
+            version={version}
+            onSave={(values, editedVersion) => call(putProviderSettings, { params, body: { ...values, version: editedVersion } })}
             onTest={() => call(testProvider, { params })}
           >
             <Popconfirm title={t('integrations.settings.removeSure')} onConfirm={() => void removing.run({ params }).catch(() => {})}>

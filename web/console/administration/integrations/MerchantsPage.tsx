@@ -16,7 +16,7 @@ import { type CredentialField, CredentialsForm } from './CredentialsForm.tsx'
 
 type Merchants = ReturnsOf<typeof listMerchants>
 type Merchant = Merchants['items'][number]
-type FieldName = Exclude<keyof BodyIn<typeof putMerchant>, 'enabled' | 'pendingKeysId'> | 'merchantId'
+type FieldName = Exclude<keyof BodyIn<typeof putMerchant>, 'pendingKeysId' | 'version'> | 'merchantId'
 
 const fieldNames = [
   'committeeId',
@@ -31,6 +31,7 @@ const fieldNames = [
   'h5Enabled',
   'apiUrl',
   'oauthApiUrl',
+  'enabled',
 ] as const
 
 export function MerchantsPage(): ReactElement {
@@ -130,8 +131,10 @@ function MerchantForm({ organisationId, merchant, hasAppSecret, onSaved }: Merch
   const knownCommittees = new Map([[organisationId, post?.organisationName]])
   if (merchant !== undefined) knownCommittees.set(merchant.committeeId, merchant.committeeName)
   const params = { organisationId, merchantId: merchant?.merchantId ?? '' }
+  const formatFlag = (value: string) => t(value === 'true' ? 'formFields.conflict.yes' : 'formFields.conflict.no')
   const details: Partial<Record<FieldName, Partial<CredentialField<FieldName>>>> = {
     committeeId: {
+      format: (id) => knownCommittees.get(id) ?? t('formFields.conflict.changed'),
       render: ({ id, value, onChange }) =>
         !canSearch ? (
           <Select
@@ -167,7 +170,9 @@ function MerchantForm({ organisationId, merchant, hasAppSecret, onSaved }: Merch
         />
       ),
     },
+    enabled: { isHidden: true, format: formatFlag },
     h5Enabled: {
+      format: formatFlag,
       render: ({ id, value, onChange }) => (
         <Checkbox id={id} checked={value === 'true'} onChange={({ target }) => onChange(String(target.checked))}>
           {t('integrations.merchant.h5')}
@@ -175,11 +180,11 @@ function MerchantForm({ organisationId, merchant, hasAppSecret, onSaved }: Merch
       ),
     },
   }
-  async function save({ merchantId, ...body }: Record<FieldName, string>): Promise<void> {
+  async function save({ merchantId, ...body }: Record<FieldName, string>, version: number | undefined): Promise<void> {
     // An empty path segment would give "not found" instead of the field's error.
     await call(putMerchant, {
       params: { organisationId, merchantId: merchantId.trim() || '0' },
-      body: { ...body, h5Enabled: body.h5Enabled === 'true', enabled: merchant?.enabled ?? true },
+      body: { ...body, h5Enabled: body.h5Enabled === 'true', enabled: body.enabled !== 'false', version },
     })
     onSaved(merchantId.trim())
   }
@@ -196,8 +201,13 @@ function MerchantForm({ organisationId, merchant, hasAppSecret, onSaved }: Merch
         />
       )}
       <CredentialsForm
-        fields={fieldNames.map((name) => ({ name, label: t(`integrations.merchant.fields.${name}`), ...details[name] }))}
-        saved={merchant && { ...merchant, h5Enabled: String(merchant.h5Enabled) }}
+        fields={fieldNames.map((name) => ({
+          name,
+          label: t(name === 'enabled' ? 'integrations.form.enable' : `integrations.merchant.fields.${name}`),
+          ...details[name],
+        }))}
+        saved={merchant && { ...merchant, h5Enabled: String(merchant.h5Enabled), enabled: String(merchant.enabled) }}
+        version={merchant?.version}
         onSave={save}
         onTest={() => call(testMerchant, { params })}
       >

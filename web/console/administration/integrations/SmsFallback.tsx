@@ -17,7 +17,7 @@ export function SmsFallback(): ReactElement {
   const request = useOperation(getSmsFallback, { params })
   return (
     <QueryBoundary request={request}>
-      {({ dailyLimit: limit, usedToday: used }) => {
+      {({ dailyLimit: limit, usedToday: used, version }) => {
         const isReached = limit > 0 && used >= limit
         return (
           <div className="sms-settings">
@@ -29,7 +29,7 @@ export function SmsFallback(): ReactElement {
             />
             <Card>
               <p className="quiet">{t('integrations.fallback.about')}</p>
-              <LimitForm params={params} dailyLimit={limit} />
+              <LimitForm params={params} dailyLimit={limit} version={version} />
             </Card>
           </div>
         )
@@ -38,11 +38,17 @@ export function SmsFallback(): ReactElement {
   )
 }
 
-function LimitForm({ params, dailyLimit }: { params: { organisationId: string }; dailyLimit: number }): ReactElement {
+interface LimitFormProps {
+  params: { organisationId: string }
+  dailyLimit: number
+  version: number
+}
+
+function LimitForm({ params, dailyLimit, version }: LimitFormProps): ReactElement {
   const t = useT()
   const toast = useToast()
   // A `count` field would turn a mistyped limit into 0, which means off. The server refuses anything but a whole number.
-  const draft = useDraft('smsFallback', { dailyLimit: String(dailyLimit) })
+  const draft = useDraft('smsFallback', { dailyLimit: String(dailyLimit), version })
   const saving = useAction(putSmsFallback)
   const [label, hint] = [t('integrations.fallback.limit'), t('integrations.fallback.limitHint')]
   return (
@@ -51,7 +57,7 @@ function LimitForm({ params, dailyLimit }: { params: { organisationId: string };
       fields={{ dailyLimit: { type: 'text', longest: 20, label, hint } }}
       action={saving}
       submitLabel={t('integrations.form.save')}
-      onSend={(typed) => saving.run({ params, body: { dailyLimit: parseFieldInput('number', typed.dailyLimit) as number } })}
+      onSend={(typed) => saving.run({ params, body: { ...typed, dailyLimit: parseFieldInput('number', typed.dailyLimit) as number } })}
       onDone={() => toast(t('integrations.fallback.saved'))}
     />
   )

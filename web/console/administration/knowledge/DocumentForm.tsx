@@ -38,8 +38,8 @@ export function DocumentForm({ id, kind, saved, onDone, onLeave }: DocumentFormP
     effectiveFrom: saved?.effectiveFrom ?? (isAnswer ? today : ''),
     effectiveUntil: saved?.effectiveUntil ?? null,
     version: saved?.version,
-    articles: saved?.articles ?? [],
-    text: saved?.articles[0]?.text ?? '',
+    articles: isAnswer ? [] : (saved?.articles ?? []),
+    text: isAnswer ? (saved?.articles[0]?.text ?? '') : '',
     unreadParts: 0,
     warnings: [] as KnowledgeWarning[],
   })
@@ -47,6 +47,16 @@ export function DocumentForm({ id, kind, saved, onDone, onLeave }: DocumentFormP
   const isResolved = (warning: KnowledgeWarning): boolean =>
     (warning === 'START_UNREAD' && details.effectiveFrom !== '') || (warning === 'EXPIRY_UNREAD' && details.effectiveUntil !== null)
   const openWarnings = warnings.filter((warning) => !isResolved(warning))
+
+  /** Gives the number of articles, and the first few that differ from the text that the user started from. */
+  function formatArticles(list: typeof articles): string {
+    const known = new Set(draft.base?.articles.map((article) => article.text))
+    const changed = list.filter((article) => !known.has(article.text)).slice(0, 3)
+    return [
+      t('knowledge.preview', { total: list.length }),
+      ...changed.map((article) => `${article.label} ${article.text.slice(0, 100)}`),
+    ].join('\n')
+  }
 
   async function readFile(file: File): Promise<void> {
     const found = await preview.run({ body: file })
@@ -85,6 +95,7 @@ export function DocumentForm({ id, kind, saved, onDone, onLeave }: DocumentFormP
         }}
         ready={isAnswer ? text.trim() !== '' : articles.length > 0 && details.effectiveFrom !== '' && !preview.busy}
         sure={openWarnings.includes('EXPIRY_UNREAD') && t('knowledge.confirmNoExpiry')}
+        conflictLabels={{ articles: { label: t('knowledge.articles'), format: formatArticles } }}
         action={action}
         onSend={() =>
           action.run({ params: { documentId: id }, body: { ...details, kind, articles: isAnswer ? [{ label: '', text }] : articles } })

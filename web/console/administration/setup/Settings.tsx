@@ -3,16 +3,18 @@ import { Alert, Button, Descriptions, Form, Input } from 'antd'
 import type { ReturnsOf } from '#contract/operation'
 import { getGoLiveDay, putGoLiveDay } from '#contract/directory/organisations'
 import { roles } from '#contract/roles'
-import { type getChecklist, putDisplayName, putLogo, removeLogo } from '#contract/administration/setup'
+import { getBranding, type getChecklist, putDisplayName, putLogo, removeLogo } from '#contract/administration/setup'
 import { defaultBrandColour } from '../../../shared/brandColours.ts'
-import { Logo, refreshBranding, useBranding } from '../../../shared/branding.tsx'
+import { Logo, refreshBranding } from '../../../shared/branding.tsx'
 import { call, type Problem } from '../../../shared/client.ts'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation, useAsyncAction } from '../../../shared/query.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { useMemoryDraft } from '../sms/useMemoryDraft.ts'
 import { LogoPicker } from './LogoPicker.tsx'
 import { DayInput } from './TopFields.tsx'
-import { useState } from 'react'
+import { useId, useState } from 'react'
 
 export type Checklist = ReturnsOf<typeof getChecklist>
 
@@ -21,9 +23,12 @@ function useSaving() {
   const t = useT()
   const [outcome, setOutcome] = useState<Problem | 'saved'>()
   const { run, busy } = useAsyncAction((change: () => Promise<unknown>) => change())
-  function save(change: () => Promise<unknown>): void {
+  function save(change: () => Promise<unknown>, onSaved?: () => void): void {
     setOutcome(undefined)
-    run(change).then(() => setOutcome('saved'), setOutcome)
+    run(change).then(() => {
+      onSaved?.()
+      setOutcome('saved')
+    }, setOutcome)
   }
   const message =
     outcome === 'saved' ? (
@@ -31,13 +36,12 @@ function useSaving() {
     ) : (
       outcome && <Alert type="error" showIcon title={outcome.fields[0]?.message ?? outcome.message} />
     )
-  return { save, busy, message }
+  return { save, busy, problem: outcome === 'saved' ? undefined : outcome, message }
 }
 
 export function TopSettings({ organisationId, checklist: { organisation } }: { organisationId: string; checklist: Checklist }) {
   const t = useT()
   const params = { organisationId }
-  const { save, busy, message } = useSaving()
   const request = useOperation(getGoLiveDay, { params })
   return (
     <>
@@ -49,62 +53,88 @@ export function TopSettings({ organisationId, checklist: { organisation } }: { o
           { label: t('setup.top.area'), children: organisation.areaName },
         ]}
       />
-      <QueryBoundary request={request}>
-        {(current) => (
-          <Form<{ day: string }>
-            className="wizard-form"
-            layout="vertical"
-            initialValues={current}
-            onFinish={(body) => save(() => call(putGoLiveDay, { params, body }))}
-          >
-            <Form.Item name="day" label={t('setup.top.goLiveOn')} extra={t('setup.top.goLiveHint')} rules={[{ required: true }]}>
-              <DayInput />
-            </Form.Item>
-            <Button htmlType="submit" loading={busy}>
-              {t('setup.save')}
-            </Button>
-          </Form>
-        )}
-      </QueryBoundary>
-      {message}
+      <QueryBoundary request={request}>{(saved) => <GoLiveForm params={params} saved={saved} />}</QueryBoundary>
+    </>
+  )
+}
+
+function GoLiveForm({ params, saved }: { params: { organisationId: string }; saved: ReturnsOf<typeof getGoLiveDay> }) {
+  const t = useT()
+  const id = useId()
+  const { save, busy, problem, message } = useSaving()
+  const draft = useMemoryDraft(saved)
+  const { day, version } = draft.value
+  const label = t('setup.top.goLiveOn')
+  return (
+    <>
+      <Form
+        className="wizard-form"
+        layout="vertical"
+        onFinish={() => day !== null && save(() => call(putGoLiveDay, { params, body: { day, version } }), draft.clear)}
+      >
+        <Form.Item htmlFor={id} label={label} extra={t('setup.top.goLiveHint')} required>
+          <DayInput id={id} value={day} onChange={(chosen) => draft.change({ day: chosen })} />
+        </Form.Item>
+        <Button htmlType="submit" loading={busy} disabled={day === null}>
+          {t('setup.save')}
+        </Button>
+      </Form>
+      <EditConflict edit={draft} labels={{ day: label }} problem={problem}>
+        {message}
+      </EditConflict>
     </>
   )
 }
 
 export function BrandingSettings({ organisationId }: { organisationId: string }) {
+  const request = useOperation(getBranding, {})
+  return <QueryBoundary request={request}>{(saved) => <BrandingForm params={{ organisationId }} saved={saved} />}</QueryBoundary>
+}
+
+function BrandingForm({ params, saved }: { params: { organisationId: string }; saved: ReturnsOf<typeof getBranding> }) {
   const t = useT()
-  const params = { organisationId }
-  const { logoVersion, brandColour } = useBranding()
-  const { save, busy, message } = useSaving()
-  const saveBranding = (change: () => Promise<unknown>) => save(() => change().then(refreshBranding))
-  const displayName = t('shared.name')
+  const id = useId()
+  const { save, busy, problem, message } = useSaving()
+  const saveBranding = (change: () => Promise<unknown>, onSaved?: () => void) => save(() => change().then(refreshBranding), onSaved)
+  const draft = useMemoryDraft({
+    displayName: saved.displayName ?? t('shared.name'),
+    brandColour: saved.brandColour ?? defaultBrandColour,
+    version: saved.displayNameVersion,
+  })
+  const body = draft.value
+  const labels = { displayName: t('setup.displayName'), brandColour: t('setup.brandColour') }
   return (
     <>
-      <Form<{ displayName: string; brandColour: string }>
-        key={`${displayName}${brandColour}`}
+      <Form
         className="wizard-form"
         layout="vertical"
-        initialValues={{ displayName, brandColour: brandColour ?? defaultBrandColour }}
-        onFinish={(body) => saveBranding(() => call(putDisplayName, { params, body }))}
+        onFinish={() => saveBranding(() => call(putDisplayName, { params, body }), draft.clear)}
       >
-        <Form.Item name="displayName" label={t('setup.displayName')} rules={[{ required: true, whitespace: true, max: 16 }]}>
-          <Input />
+        <Form.Item htmlFor={`${id}name`} label={labels.displayName} required>
+          <Input id={`${id}name`} value={body.displayName} onChange={({ target }) => draft.change({ displayName: target.value })} />
         </Form.Item>
-        <Form.Item name="brandColour" label={t('setup.brandColour')} extra={t('setup.brandColourHint')}>
-          <input type="color" />
+        <Form.Item htmlFor={`${id}colour`} label={labels.brandColour} extra={t('setup.brandColourHint')}>
+          <input
+            id={`${id}colour`}
+            type="color"
+            value={body.brandColour}
+            onChange={({ target }) => draft.change({ brandColour: target.value })}
+          />
         </Form.Item>
         <Form.Item label={t('setup.logo.label')} extra={t('setup.logo.hint')}>
           <LogoPicker
             preview={<Logo size={56} />}
-            onPick={(body) => saveBranding(() => call(putLogo, { params, body }))}
-            onRemove={logoVersion === null ? undefined : () => saveBranding(() => call(removeLogo, { params }))}
+            onPick={(picture) => saveBranding(() => call(putLogo, { params, body: picture }))}
+            onRemove={saved.logoVersion === null ? undefined : () => saveBranding(() => call(removeLogo, { params }))}
           />
         </Form.Item>
         <Button htmlType="submit" loading={busy}>
           {t('setup.save')}
         </Button>
       </Form>
-      {message}
+      <EditConflict edit={draft} labels={labels} problem={problem}>
+        {message}
+      </EditConflict>
     </>
   )
 }

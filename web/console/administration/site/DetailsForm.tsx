@@ -1,7 +1,6 @@
 import type { ReactElement } from 'react'
-import { getSiteSettings, putSiteDetails } from '#contract/administration/site'
+import { type getSiteSettings, putSiteDetails } from '#contract/administration/site'
 import type { ReturnsOf } from '#contract/operation'
-import { call } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -32,7 +31,6 @@ export function DetailsForm({ params, details, onSaved }: DetailsFormProps): Rea
       action={saving}
       onSend={(body) => saving.run({ params, body })}
       onDone={onSaved}
-      readAgain={async () => (await call(getSiteSettings, { params })).details}
       submitLabel={t('site.save')}
     />
   )

@@ -3,19 +3,20 @@ import type { ReactElement } from 'react'
 import { putSiteNotice, siteNoticeKinds, withdrawSiteNotice } from '#contract/administration/site'
 import type { BodyOf } from '#contract/operation'
 import { addDays } from '#rules'
-import { dayOf, momentAt } from '../../../shared/dates.ts'
-import { useT } from '../../../shared/i18n.ts'
+import { dayOf, formatDateTime, momentAt } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { MomentField } from '../../ui/field/MomentField.tsx'
 
-type Notice = BodyOf<typeof putSiteNotice>
+type Notice = Omit<BodyOf<typeof putSiteNotice>, 'version'>
 
 interface NoticeFormProps {
   params: { organisationId: string }
   notice: Notice | null
+  version: number
   onSaved: () => void
 }
 
@@ -25,9 +26,11 @@ function newNotice(): Notice {
 }
 
 /** Publishes, replaces or withdraws the maintenance or shutdown notice. */
-export function NoticeForm({ params, notice, onSaved }: NoticeFormProps): ReactElement {
+export function NoticeForm({ params, notice, version, onSaved }: NoticeFormProps): ReactElement {
   const t = useT()
-  const draft = useDraft<Notice>('site.notice', notice ?? newNotice())
+  const language = useLanguage()
+  const format = (moment: string | null) => (moment === null ? '' : formatDateTime(moment, language))
+  const draft = useDraft('site.notice', { ...(notice ?? newNotice()), version })
   const publishing = useAction(putSiteNotice)
   const withdrawing = useAction(withdrawSiteNotice)
   const { kind, startsAt, endsAt } = draft.value
@@ -50,6 +53,7 @@ export function NoticeForm({ params, notice, onSaved }: NoticeFormProps): ReactE
         },
         text: { type: 'text', longest: 200, lines: 3, wide: true, label: t('site.text'), hint: t('site.textHint') },
       }}
+      conflictLabels={{ startsAt: { label: t('site.startsAt'), format }, endsAt: { label: t('site.endsAt'), format } }}
       action={publishing}
       onSend={(answers) => publishing.run({ params, body: { ...answers, endsAt: hasEnd ? endsAt : null } })}
       onDone={onSaved}

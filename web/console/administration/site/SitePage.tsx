@@ -26,14 +26,14 @@ export function SitePage(): ReactElement {
   return (
     <div className="page">
       <QueryBoundary request={request}>
-        {({ details, notice, endedNotice }) => (
+        {({ details, notice, endedNotice, noticeVersion }) => (
           <Flex vertical gap={16} style={{ marginTop: 16 }}>
             <Card title={t('site.details')}>
               <DetailsForm params={params} details={details} onSaved={onSaved} />
               <SiteFooter />
             </Card>
             <Card title={t('site.notice')}>
-              <NoticeForm params={params} notice={notice} onSaved={onSaved} />
+              <NoticeForm params={params} notice={notice} version={noticeVersion} onSaved={onSaved} />
             </Card>
             {endedNotice?.endsAt && (
               <Card title={t('site.endedNotice')}>

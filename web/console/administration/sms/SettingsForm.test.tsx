@@ -1,7 +1,8 @@
-import { screen } from '@testing-library/dom'
+import { fireEvent, screen } from '@testing-library/dom'
 import { expect, test } from 'vitest'
 import { getSmsSettings, putSmsSettings } from '#contract/administration/sms'
 import { me } from '#contract/portal/identity'
+import formTexts from '../../../shared/form/i18n/formFields.zh.json'
 import texts from '../../../shared/i18n/zh/console.json'
 import { click, press, setUpPages, textsOf } from '../../../test/renderPages.tsx'
 import { Console } from '../../Console.tsx'
@@ -28,4 +29,22 @@ test('choosing texts without links shows the new templates, asks to register the
   expect(textsOf('.ant-alert').join()).toContain('重新报备')
   await press('保存设置')
   await expect.poll(async () => (await admin.call(getSmsSettings, { params })).settings?.isLinkFree).toBe(true)
+})
+
+test('a colleague’s change is shown and merged, and the typed text stays', async () => {
+  const admin = await signInApi('王海燕', 'ORG_DEPARTMENT')
+  const params = { organisationId: (await admin.call(me)).posts.find(({ id }) => id === admin.postId)?.organisationId ?? '' }
+  const body = { provider: 'GATEWAY', endpoint: 'https://sms.invalid', secret: 'secret', signature: '示范县委组织部' } as const
+  await admin.call(putSmsSettings, { params, body })
+  await render('/console/sms', '王海燕')
+  fireEvent.change(await screen.findByDisplayValue(body.signature), { target: { value: '示范县委' } })
+  await admin.call(putSmsSettings, { params, body: { ...body, endpoint: 'https://other.invalid' } })
+  await press('保存设置')
+  await screen.findByText('https://other.invalid')
+  await press(formTexts.conflict.merge)
+  // The button keeps its loading icon, because a simulated DOM ends no animation.
+  await press(/保存设置/)
+  await expect
+    .poll(async () => (await admin.call(getSmsSettings, { params })).settings)
+    .toMatchObject({ endpoint: 'https://other.invalid', signature: '示范县委' })
 })

@@ -4,8 +4,10 @@ import { useId, useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { type getSmsSettings, putSmsSettings, registeredTemplates, removeSmsSettings, smsProviders } from '#contract/administration/sms'
 import { hasLink, type RegisteredTemplate, smsTemplates, templateText } from '#contract/administration/smsTemplates'
+import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
+import { useMemoryDraft } from './useMemoryDraft.ts'
 
 type Overview = ReturnsOf<typeof getSmsSettings>
 type Draft = NonNullable<Overview['settings']> & { secret: string }
@@ -38,10 +40,17 @@ function textToRegister(template: RegisteredTemplate, { provider, isLinkFree = f
   })
 }
 
-export function SettingsForm({ params, overview: { settings, site } }: { params: { organisationId: string }; overview: Overview }) {
+export function SettingsForm({
+  params,
+  overview: { settings, version, site },
+}: {
+  params: { organisationId: string }
+  overview: Overview
+}) {
   const t = useT()
   const id = useId()
-  const [draft, setDraft] = useState(() => draftOf(settings?.provider ?? 'MAS', settings))
+  const edit = useMemoryDraft({ ...draftOf(settings?.provider ?? 'MAS', settings), version })
+  const draft = edit.value
   const [isSaved, setSaved] = useState(false)
   const saving = useAction(putSmsSettings)
   const removing = useAction(removeSmsSettings)
@@ -53,14 +62,14 @@ export function SettingsForm({ params, overview: { settings, site } }: { params:
     registeredTemplates.some((name) => hasLink(name) && draft.templateIds[name] && draft.templateIds[name] === settings?.templateIds[name])
 
   function change(part: Partial<Draft>) {
-    setDraft({ ...draft, ...part })
+    edit.change(part)
     setSaved(false)
   }
 
   async function save() {
     const { secret, ...rest } = draft
     await saving.run({ params, body: secret === '' ? rest : draft })
-    setDraft({ ...draft, secret: '' })
+    edit.clear()
     setSaved(true)
   }
 
@@ -81,6 +90,19 @@ export function SettingsForm({ params, overview: { settings, site } }: { params:
       />
     </Form.Item>
   )
+
+  const labelOf = (name: TextField) => t(dynamicKey(`sms.fields.${provider}.${name}`))
+  const conflictLabels: ConflictLabels<typeof draft> = {
+    ...Object.fromEntries(forms[provider].fields.filter((name) => name !== 'secret').map((name) => [name, labelOf(name)])),
+    provider: { label: t('sms.provider'), format: (value) => t(smsProviders.words[value]) },
+    endpoint: t('sms.endpoint'),
+    certificateSha256: t('sms.certificate'),
+    isLinkFree: t('sms.linkFree.label'),
+    templateIds: {
+      label: t('sms.templates'),
+      format: (ids) => registeredTemplates.flatMap((name) => (ids[name] ? `${t(smsTemplates.words[name])} ${ids[name]}` : [])).join('\n'),
+    },
+  }
 
   const templates = (
     <>
@@ -121,7 +143,7 @@ export function SettingsForm({ params, overview: { settings, site } }: { params:
         <div className="sms-fields">
           {field('endpoint', t('sms.endpoint'), t(`sms.endpointHint.${provider}`))}
           {field('certificateSha256', t('sms.certificate'), t('sms.certificateHint'))}
-          {forms[provider].fields.map((name) => field(name, t(dynamicKey(`sms.fields.${provider}.${name}`))))}
+          {forms[provider].fields.map((name) => field(name, labelOf(name)))}
         </div>
         <Form.Item extra={t('sms.linkFree.hint')}>
           <Checkbox checked={draft.isLinkFree === true} onChange={({ target }) => change({ isLinkFree: target.checked })}>
@@ -137,7 +159,9 @@ export function SettingsForm({ params, overview: { settings, site } }: { params:
               items={[{ key: 'templates', label: t('sms.templates'), children: templates }]}
             />
           )}
-          {problem && <Alert type="error" showIcon title={problem.message} />}
+          <EditConflict edit={edit} labels={conflictLabels} problem={problem}>
+            {problem && <Alert type="error" showIcon title={problem.message} />}
+          </EditConflict>
           {isSaved && settings !== null && <Alert type="success" showIcon title={t('sms.saved')} />}
           <Flex gap={8} align="center" wrap>
             <Button type="primary" htmlType="submit" loading={saving.busy}>

@@ -1,8 +1,9 @@
 /** Shows and changes the staff sign-in policy, and asks for it while it is off. */
-import type { ReturnsOf } from '#contract/operation'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/portal/signInPolicy'
 import { holds } from '#contract/roles'
 import {
+  assertUnchanged,
   type Context,
   domainError,
   findSignInPolicy,
@@ -14,21 +15,26 @@ import {
   type Services,
   sql,
   type TaskSource,
+  versionOf,
 } from '#platform'
 import { isListedAccountSql } from './accounts.ts'
 
 type Status = ReturnsOf<typeof contract.getSignInPolicy>
+
+const loadPolicy = async (ctx: Context): Promise<contract.SignInPolicy> =>
+  (await findSignInPolicy(ctx)) ?? { ...contract.proposedSignInPolicy, enabled: false }
 
 /** The policy, with the numbers of staff accounts in the scope of the caller's post. */
 export async function getSignInPolicyStatus(ctx: Context): Promise<Status> {
   const staff = await ctx.get(sql<Status['staff']>`
     select count(*)::int as total, count(*) filter (where ${hasSecondFactorSql})::int as enrolled, count(a.suspended_at)::int as suspended
     from platform.account a where ${isListedAccountSql(ctx)}`)
-  const policy = (await findSignInPolicy(ctx)) ?? { ...contract.proposedSignInPolicy, enabled: false }
-  return { policy, staff, yourAddress: ctx.caller.address ?? '' }
+  const policy = await loadPolicy(ctx)
+  return { policy, version: versionOf(policy), staff, yourAddress: ctx.caller.address ?? '' }
 }
 
-async function changePolicy(ctx: Context, services: Services, policy: contract.SignInPolicy): Promise<Status> {
+async function changePolicy(ctx: Context, services: Services, body: BodyOf<typeof contract.putSignInPolicy>): Promise<Status> {
+  const { version, ...policy } = body
   const { node } = ctx.post
   if (node.parentId !== null)
     throw domainError(
@@ -36,6 +42,7 @@ async function changePolicy(ctx: Context, services: Services, policy: contract.S
       '登录策略适用于整个平台，请联系最上级党组织的安全管理员修改。',
       'The policy applies to the whole platform. Ask the top organisation’s security administrator.',
     )
+  await assertUnchanged(ctx, { key: 'sign-in policy', version, read: () => loadPolicy(ctx), next: policy })
   const current = await findSignInPolicy(ctx)
   const turnsOff = !policy.enabled && current?.enabled === true
   if (turnsOff) {
@@ -47,7 +54,7 @@ async function changePolicy(ctx: Context, services: Services, policy: contract.S
         zh: '关闭登录策略，工作人员登录不再需要两步验证。',
         en: 'Turn off the sign-in policy. Staff will no longer need a second factor.',
       },
-      asked: { body: policy },
+      asked: { body },
     })
   }
   // The approver agrees only to turning it off, so the other settings stay.

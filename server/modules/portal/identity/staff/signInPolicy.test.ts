@@ -18,6 +18,7 @@ import { createPasskey, enrolTotp, setSignInPolicy } from '../../../../test/driv
 import { deskAt, seedOffices } from '../../../../test/fixtures/offices.ts'
 import { runJobToEnd } from '../../../../test/harness/passTime.ts'
 import { listEntries } from '#contract/portal/audit'
+import { expectNoLostUpdate } from '../../../../test/drivers/versions.ts'
 
 const site = 'https://dj.example'
 const password = 'chayuan-Tizi-83-yusan'
@@ -127,6 +128,13 @@ describe('the policy', () => {
     await admin.call(contract.putSignInPolicy, { from: '192.0.2.7', body: proposed })
     expect(await readRoster(newcomer)).toBe(401)
     expect((await auditOf(contract.putSignInPolicy.id, null)).at(-1)?.purpose).toMatch(/^IP 192.0.2.7 启用/)
+  })
+
+  test('is not saved from an outdated version', async () => {
+    await expectNoLostUpdate({
+      readVersion: async () => (await admin.call(contract.getSignInPolicy)).version,
+      save: (which, version) => admin.ask(contract.putSignInPolicy, { body: { ...proposed, idleMinutes: 40 + which, version } }),
+    })
   })
 
   test('limits staff to networks that include its author’s, until the operator lifts the limit', async () => {

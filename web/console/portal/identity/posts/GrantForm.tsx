@@ -79,7 +79,7 @@ export function GrantForm({ place, people, grantableRoles, postId, initialRole, 
       onSend={async ({ until }) => {
         if (role === '' || from === null) return
         const holder = chosen ? { holderOf } : { name, phone, checkName: true }
-        await granting.run({ params: { organisationId: place.id, postId }, body: { ...holder, role, from, until } })
+        await granting.run({ params: { organisationId: place.id, postId }, body: { ...holder, role, from, until, version: undefined } })
       }}
       onDone={() => {
         if (role !== '') toast(t('console.posts.granted', { name, role: localize(roles[role]), place: place.name }))

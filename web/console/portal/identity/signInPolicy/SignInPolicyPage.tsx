@@ -12,13 +12,14 @@ import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import './translations.ts'
 
-function PolicyForm({ status: { policy, yourAddress } }: { status: ReturnsOf<typeof getSignInPolicy> }): ReactElement {
+function PolicyForm({ status: { policy, version, yourAddress } }: { status: ReturnsOf<typeof getSignInPolicy> }): ReactElement {
   const t = useT()
   const toast = useToast()
   const mayChange = useSession().post?.atTop === true
   const saving = useAction(putSignInPolicy)
   const draft = useDraft('signInPolicy', {
     ...policy,
+    version,
     passwordDays: policy.passwordDays ?? 0,
     disuseDays: policy.disuseDays ?? 0,
     allowedNetworks: policy.allowedNetworks.join('\n'),

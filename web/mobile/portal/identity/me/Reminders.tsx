@@ -9,11 +9,11 @@ import {
   putPush,
   putSms,
   removePush,
-  type NotificationChoices,
 } from '#contract/portal/notifications'
+import type { ReturnsOf } from '#contract/operation'
 import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { useAction, useOperation } from '../../../../shared/query.ts'
+import { useAction, useIsSaving, useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Failed, Loading } from '../../../../shared/states.tsx'
 import { postHasPermission } from '../../../party-life/meetings/meeting/gathering.ts'
@@ -21,6 +21,8 @@ import { Page } from '../../../ui/Page.tsx'
 import { Switch } from '../../../ui/Switch.tsx'
 import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { canPush, subscribeToPush, unsubscribeFromPush } from './push.ts'
+
+type Choices = ReturnsOf<typeof getNotificationChoices>
 
 /** Topics that can be muted, with their notification kinds. `office` topics are shown only to officers. */
 const topics = [
@@ -52,10 +54,11 @@ export function Reminders() {
   )
 }
 
-function TopicSettings({ choices }: { choices: z.output<typeof NotificationChoices> }) {
+function TopicSettings({ choices }: { choices: Choices }) {
   const t = useT()
   const { post } = useSession()
-  const { run, busy, problem } = useAction(putNotificationChoices)
+  const { run, problem } = useAction(putNotificationChoices)
+  const isSaving = useIsSaving()
   return (
     <section aria-labelledby="what">
       <h2 id="what">{t('mobile.reminders.what')}</h2>
@@ -67,7 +70,7 @@ function TopicSettings({ choices }: { choices: z.output<typeof NotificationChoic
               key={name}
               name={t(`mobile.reminders.${name}`)}
               on={!kinds.every((kind) => choices.muted.includes(kind))}
-              disabled={busy}
+              disabled={isSaving}
               onChange={(on) => {
                 const others = choices.muted.filter((kind) => !kinds.some((each) => each === kind))
                 void run({ body: { ...choices, muted: on ? others : [...others, ...kinds] } }).catch(() => {})
@@ -80,10 +83,11 @@ function TopicSettings({ choices }: { choices: z.output<typeof NotificationChoic
   )
 }
 
-function ChannelSettings({ choices, channels }: { choices: z.output<typeof NotificationChoices>; channels: z.output<typeof Channels> }) {
+function ChannelSettings({ choices, channels }: { choices: Choices; channels: z.output<typeof Channels> }) {
   const t = useT()
   const language = useLanguage()
   const digest = useAction(putNotificationChoices)
+  const isSaving = useIsSaving()
   const sms = useAction(putSms)
   const { me } = useSession()
   return (
@@ -94,7 +98,7 @@ function ChannelSettings({ choices, channels }: { choices: z.output<typeof Notif
           name={t('mobile.reminders.digest')}
           hint={t('mobile.reminders.digestHint')}
           on={choices.digest}
-          disabled={digest.busy}
+          disabled={isSaving}
           onChange={(on) => void digest.run({ body: { ...choices, digest: on } }).catch(() => {})}
         />
         {choices.digest && (
