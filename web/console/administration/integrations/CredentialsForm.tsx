@@ -6,7 +6,7 @@ import type { TestResult } from '#contract/administration/integrations'
 import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
-import { useMemoryDraft } from '../sms/useMemoryDraft.ts'
+import { useMemoryDraft } from '../../ui/field/useMemoryDraft.ts'
 import '../sms/sms.css'
 
 export interface CredentialField<Name extends string> {

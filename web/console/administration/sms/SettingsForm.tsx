@@ -7,7 +7,7 @@ import { hasLink, type RegisteredTemplate, smsTemplates, templateText } from '#c
 import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { useMemoryDraft } from './useMemoryDraft.ts'
+import { useMemoryDraft } from '../../ui/field/useMemoryDraft.ts'
 
 type Overview = ReturnsOf<typeof getSmsSettings>
 type Draft = NonNullable<Overview['settings']> & { secret: string }
