@@ -8,7 +8,7 @@ import { askingForToken } from '../party-life/ballots.ts'
 import { operation } from '../operation.ts'
 import { Year } from '../party-life/reviews.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Id, idParams, Sentence, text, Version } from '../schemas.ts'
+import { Day, Id, idParams, Sentence, text, Version, optionalVersion } from '../schemas.ts'
 
 export const appraisalStates = vocabulary({
   BEFORE: { zh: '述前准备', en: 'in preparation' },
@@ -128,6 +128,8 @@ const myAppraisalRoute = {
 export const MyAppraisal = AppraisalSummary.extend({
   /** For a secretary: their own report. Includes comment, votes and band after the results are sent. */
   report: SecretaryReport.nullable(),
+  /** The version of `report.words`. */
+  wordsVersion: Version,
   /** For a voter during the meeting: the secretaries' reports. */
   heard: z.array(PresentedReport),
   ballot: z.enum(['NONE', 'OPEN', 'CAST']),
@@ -149,9 +151,9 @@ export const putMyWords = operation({
   ...myAppraisalRoute,
   summary: { zh: '提交本人述职报告', en: 'Save my written report for an appraisal' },
   access: { self: true },
-  body: z.strictObject({ words: text(1500) }),
+  body: z.strictObject({ words: text(1500), ...optionalVersion }),
   returns: MyAppraisal,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const putMyAppraisalToken = operation({

@@ -4,7 +4,7 @@ import { assessing, assessmentStates, sessionStates } from './assessments.ts'
 import { operation } from '../operation.ts'
 import { ringStates } from '../core/rooms.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Done, Id, idParams, line, Moment, Sentence, text } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, Moment, Sentence, text, optionalVersion, Version } from '../schemas.ts'
 
 export const expertFields = vocabulary({
   PARTY: { zh: '基层党建', en: 'Party organisations' },
@@ -94,6 +94,7 @@ export const PanelUnit = z.object({
   panel: z.int().nullable(),
   seats: z.array(Seat),
   away: Away,
+  awayVersion: Version,
   /** `planned`: room and time in the current schedule. `announced`: room and time last sent to the participants. */
   planned: RoomSlot.nullable(),
   announced: RoomSlot.nullable(),
@@ -143,7 +144,8 @@ export const ExpertHours = z.object({
 })
 
 export const Panels = z.object({
-  experts: z.array(PoolExpert),
+  /** `version` covers `fields` and `away`. */
+  experts: z.array(PoolExpert.extend({ version: Version })),
   units: z.array(PanelUnit),
   /** Newest first. */
   draws: z.array(Draw),
@@ -151,6 +153,8 @@ export const Panels = z.object({
   seats: z.array(z.string().nullable()),
   replacements: z.array(Replacement),
   frame: Frame.nullable(),
+  /** Covers `frame` and the earlier methods in `hours`. */
+  scheduleVersion: Version,
   county: z.string(),
   clashes: z.array(z.object({ what: z.string(), unitIds: z.array(Id), sentence: Sentence })),
   hours: ExpertHours.nullable(),
@@ -201,7 +205,7 @@ export const inviteExperts = operation({
 })
 
 /** An expert who withdraws loses the sessions not yet held, and replacements are drawn. */
-const ExpertReply = z.strictObject({ takesPart: z.boolean().optional(), away: Away.optional() })
+const ExpertReply = z.strictObject({ takesPart: z.boolean().optional(), away: Away.optional(), ...optionalVersion })
 /** Messages that describe the effects of a change. */
 const ChangeEffects = z.object({ sentences: z.array(Sentence) })
 const ConflictDeclaration = z.strictObject({ ground: z.enum(conflictGrounds) })
@@ -215,7 +219,7 @@ export const putExpert = operation({
   params: assessmentParams('accountId'),
   body: ExpertReply.extend({ fields: z.array(Field).max(expertFields.length).optional() }),
   returns: ChangeEffects,
-  fails: ['WRONG_STATE', 'SAME_PERSON', 'POSTS_SEPARATE'],
+  fails: ['WRONG_STATE', 'SAME_PERSON', 'POSTS_SEPARATE', 'STALE_VERSION'],
 })
 
 export const putConflict = operation({
@@ -270,9 +274,9 @@ export const putUnitAway = operation({
   summary: { zh: '登记单位无法参加的时段', en: "Record a unit's unavailable times" },
   access,
   params: assessmentParams('unitId'),
-  body: z.strictObject({ away: Away }),
+  body: z.strictObject({ away: Away, ...optionalVersion }),
   returns: Done,
-  fails: ['WRONG_STATE'],
+  fails: ['WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const putSchedule = operation({
@@ -282,12 +286,12 @@ export const putSchedule = operation({
   summary: { zh: '自动编排日程（失败时返回原因和建议）', en: 'Generate the schedule, or return the obstacle and suggestions' },
   access,
   params,
-  body: z.strictObject({ frame: Frame, former: z.array(Former).max(4).default([]) }),
+  body: z.strictObject({ frame: Frame, former: z.array(Former).max(4).default([]), ...optionalVersion }),
   returns: z.object({
     /** Null on success. Otherwise the schedule is unchanged. */
     obstacle: z.object({ sentence: Sentence, helps: z.array(z.object({ sentence: Sentence, frame: Frame.nullable() })) }).nullable(),
   }),
-  fails: ['WRONG_STATE'],
+  fails: ['WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const moveSessions = operation({
@@ -362,6 +366,8 @@ const MyAssessment = z.object({
 
 export const Invitation = MyAssessment.extend({
   expert: PoolExpert,
+  /** The version of `expert.away`. */
+  awayVersion: Version,
   units: z.array(z.object({ unitId: Id, name: z.string() })),
   appointments: z.array(Appointment),
 })
@@ -389,7 +395,7 @@ export const answerAsExpert = operation({
   params: idParams('assessmentId'),
   body: ExpertReply,
   returns: Done,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const declareMyConflict = operation({

@@ -7,7 +7,7 @@ import { assessed, assessing, bands, IndicatorCode, indicatorKinds, Points, scor
 import { FactQuery, FactRows } from './facts.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Done, Id, idParams, line, Sentence, text, Version } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, Sentence, text, Version, optionalVersion } from '../schemas.ts'
 
 export const resultStates = vocabulary({
   UNSETTLED: { zh: '评分待确认', en: 'Scores not confirmed' },
@@ -148,7 +148,10 @@ export const getResult = operation({
     draft: Feedback.nullable(),
     /** A version that increases whenever an input of the result changes. */
     seen: Version,
-    findings: z.array(z.object({ code: z.string(), value: z.int(), reason: z.string(), byName: z.string(), byAppeal: z.boolean() })),
+    /** `version` numbers the findings of one indicator, from 1. */
+    findings: z.array(
+      z.object({ code: z.string(), value: z.int(), reason: z.string(), byName: z.string(), byAppeal: z.boolean(), version: Version }),
+    ),
   }),
 })
 
@@ -169,10 +172,10 @@ export const putFinding = operation({
   summary: { zh: '认定没有公式的扣分、加分或一票否决', en: 'Record a deduction, bonus or veto that has no formula' },
   access: unitResultRoute.access,
   params: idParams('organisationId', 'sessionId', 'findingId'),
-  /** `value` is the points, or 1 for a veto. Zero withdraws an earlier finding. */
-  body: z.strictObject({ code: IndicatorCode, value: Points, reason: line(500) }),
+  /** `value` is the points, or 1 for a veto. Zero withdraws an earlier finding. `version` is that of the last finding, or 0. */
+  body: z.strictObject({ code: IndicatorCode, value: Points, reason: line(500), ...optionalVersion }),
   returns: Done,
-  fails: ['WRONG_STATE', 'SAME_PERSON', 'ID_TAKEN'],
+  fails: ['WRONG_STATE', 'SAME_PERSON', 'ID_TAKEN', 'STALE_VERSION'],
 })
 
 export const tellResult = operation({

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { QuestionContent, QuestionResponse, questionTypes } from '../party-life/quiz.ts'
-import { Done, Id, idParams, line, Moment, Sentence, text, Version } from '../schemas.ts'
+import { Done, Id, idParams, line, Moment, Sentence, text, Version, optionalVersion } from '../schemas.ts'
 import { classParams, classPath, organiserAccess } from './classes.ts'
 
 export const maxPaperQuestions = 200
@@ -160,7 +160,8 @@ export const listAttempts = operation({
   access: organiserAccess,
   params: classParams,
   query: z.strictObject({ memberId: Id.optional() }),
-  returns: z.object({ items: z.array(Attempt) }),
+  /** `version` covers the marks that were given by hand. */
+  returns: z.object({ items: z.array(Attempt.extend({ version: Version })) }),
   fails: ['NOT_FOUND'],
 })
 
@@ -175,9 +176,10 @@ export const markAttempt = operation({
     marks: z.array(z.strictObject({ index: z.int().min(0), earned: Marks })).max(maxPaperQuestions),
     /** True counts the late answers, and false discards them. */
     acceptsLateAnswers: z.boolean().optional(),
+    ...optionalVersion,
   }),
   returns: AttemptRow,
-  fails: ['NOT_FOUND', 'WRONG_STATE', 'SAME_PERSON'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'SAME_PERSON', 'STALE_VERSION'],
 })
 
 /** Certificates that were issued stay valid. */

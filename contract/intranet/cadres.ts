@@ -161,7 +161,12 @@ export const listUnits = operation({
   summary: { zh: '查询所管理的单位和职位', en: "List an office's units and positions" },
   access: reading,
   params: idParams('organisationId'),
-  returns: z.object({ units: z.array(Unit), positions: z.array(Position) }),
+  returns: z.object({
+    units: z.array(Unit),
+    positions: z.array(Position),
+    /** For `putRosterOrder`: the version of the units' order, and by unit id that of its current positions. */
+    orderVersions: z.object({ units: Version, positions: z.record(z.string(), Version) }).optional(),
+  }),
 })
 
 export const putUnit = operation({

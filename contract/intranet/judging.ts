@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Done, Id, idParams, line, page, PageQuery, Sentence, text } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, page, PageQuery, Sentence, text, optionalVersion, Version } from '../schemas.ts'
 
 export const judgingStates = vocabulary({
   ARRIVED: { zh: '待匿名送审', en: 'Awaiting assignment' },
@@ -88,11 +88,13 @@ export const getJudged = operation({
         number: z.int(),
         name: z.string(),
         pageCount: z.int(),
-        pages: z.array(z.object({ id: Id, state: z.enum(pageStates), covers: z.array(Cover) })),
+        pages: z.array(z.object({ id: Id, state: z.enum(pageStates), covers: z.array(Cover), version: Version })),
       }),
     ),
     /** The number of papers that have not arrived yet. */
     missingPapers: z.int(),
+    /** Covers `text` and the choice of reviewers. */
+    assignmentVersion: Version,
     /** The minimum number of verdicts. */
     least: z.int(),
     /** All of the office's reviewers, sorted by name. */
@@ -131,9 +133,9 @@ export const checkPage = operation({
   summary: { zh: '遮盖送审附件的页面并确定是否送审', en: 'Cover parts of a page, and release or withhold it' },
   access: officeAccess,
   params: pageParams,
-  body: z.strictObject({ state: z.enum(pageStates), covers: z.array(Cover).max(100) }),
-  returns: Done,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  body: z.strictObject({ state: z.enum(pageStates), covers: z.array(Cover).max(100), ...optionalVersion }),
+  returns: Done.extend({ version: Version }),
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const putReviewers = operation({
@@ -144,9 +146,9 @@ export const putReviewers = operation({
   access: officeAccess,
   params: applicationParams,
   /** `reviewers` lists those whose verdict is awaited. Reviewers who have already answered stay assigned. */
-  body: z.strictObject({ text: line(4000), reviewers: z.array(Id).max(15) }),
+  body: z.strictObject({ text: line(4000), reviewers: z.array(Id).max(15), ...optionalVersion }),
   returns: Done,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const decideJudged = operation({
@@ -175,6 +177,7 @@ export const listMyReviews = operation({
   params: officeParams,
   returns: z.object({
     declared: TiesDeclaration.nullable(),
+    declaredVersion: Version,
     /** Undecided applications, without name, unit or number. */
     items: z.array(
       z.object({
@@ -186,6 +189,8 @@ export const listMyReviews = operation({
         pageIds: z.array(Id),
         verdict: z.enum(reviewerVerdicts).nullable(),
         opinion: z.string(),
+        /** Covers `verdict` and `opinion`. */
+        version: Version,
       }),
     ),
   }),
@@ -209,8 +214,9 @@ export const declareTies = operation({
   summary: { zh: '申明本人单位和回避关系', en: 'Declare my unit and conflicts of interest' },
   access: reviewerAccess,
   params: officeParams,
-  body: TiesDeclaration,
+  body: TiesDeclaration.extend(optionalVersion),
   returns: Done,
+  fails: ['STALE_VERSION'],
 })
 
 export const putVerdict = operation({
@@ -220,9 +226,9 @@ export const putVerdict = operation({
   summary: { zh: '提交人才评审意见或申请回避', en: 'Submit my verdict or recuse myself' },
   access: reviewerAccess,
   params: idParams('organisationId', 'seatId'),
-  body: z.strictObject({ verdict: z.enum(reviewerVerdicts), opinion: text(2000) }),
+  body: z.strictObject({ verdict: z.enum(reviewerVerdicts), opinion: text(2000), ...optionalVersion }),
   returns: Done,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const apiTag = { name: 'judging', description: '人才评审 / Talent review' }

@@ -1,7 +1,7 @@
 /** The cadre roster (干部名册): combined search, comparison, the office's order, and exports. Intranet only. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { Done, Id, idParams, line, text } from '../schemas.ts'
+import { Done, Id, idParams, line, text, optionalVersion, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { keeping, reading } from './cadres.ts'
 import { formFormats } from './dossier.ts'
@@ -157,7 +157,13 @@ export const searchCadres = operation({
     limit: z.coerce.number().int().min(1).max(200).default(50),
   }),
   /** Excludes the caller and their relatives. */
-  returns: z.object({ items: z.array(RosterRow), total: z.int(), watermark: z.string() }),
+  returns: z.object({
+    items: z.array(RosterRow),
+    total: z.int(),
+    watermark: z.string(),
+    /** For `putRosterOrder`: the version of the order of these rows, by `positionId`. The key for no position is empty. */
+    orderVersions: z.record(z.string(), Version),
+  }),
 })
 
 export const compareCadres = operation({
@@ -205,8 +211,9 @@ export const putRosterOrder = operation({
   access: keeping,
   params,
   /** `ids` lists all units, the positions of one unit, or the holders of one position. */
-  body: z.strictObject({ of: z.enum(['units', 'positions', 'people']), ids: z.array(Id).min(1).max(2000) }),
+  body: z.strictObject({ of: z.enum(['units', 'positions', 'people']), ids: z.array(Id).min(1).max(2000), ...optionalVersion }),
   returns: Done,
+  fails: ['STALE_VERSION'],
 })
 
 const savedSearch = { name: line(40), criteria: Criteria, columns: z.array(z.enum(rosterColumns)).max(rosterColumns.length) }
@@ -219,7 +226,7 @@ export const listSavedSearches = operation({
   summary: { zh: '查询本部门保存的干部查询条件', en: "List the office's saved searches" },
   access: reading,
   params,
-  returns: z.object({ items: z.array(z.object({ id: Id, ...savedSearch, byName: z.string() })) }),
+  returns: z.object({ items: z.array(z.object({ id: Id, ...savedSearch, byName: z.string(), version: Version })) }),
 })
 
 export const putSavedSearch = operation({
@@ -228,9 +235,10 @@ export const putSavedSearch = operation({
   ...savedSearchRoute,
   summary: { zh: '保存干部查询条件（同名的将被替换）', en: 'Save a search, replacing one with the same name' },
   access: keeping,
-  body: z.strictObject(savedSearch),
+  /** `version` is that of the search that is replaced. */
+  body: z.strictObject({ ...savedSearch, ...optionalVersion }),
   returns: Done,
-  fails: ['QUOTA_FULL'],
+  fails: ['QUOTA_FULL', 'STALE_VERSION'],
 })
 
 export const deleteSavedSearch = operation({

@@ -1,18 +1,22 @@
 /** Forms to create or edit a unit or a position. */
 import { Button } from 'antd'
 import { useState } from 'react'
+import { getArea } from '#contract/directory/areas'
 import { abolishPosition, type getEstablishment } from '#contract/intranet/appointments'
 import { putPosition, putUnit } from '#contract/intranet/cadres'
-import type { BodyIn, ReturnsOf } from '#contract/operation'
+import type { ReturnsOf } from '#contract/operation'
 import { levels, unitKinds } from '#contract/intranet/personnel'
-import type { CompiledCondition, Form } from '#procedures'
-import { CaseForm } from '../../console/core/cases/CaseForm.tsx'
+import type { Answers, CompiledCondition, Form } from '#procedures'
+import { useDraft } from '../../console/ui/field/draft.ts'
 import { Field } from '../../console/ui/field/Field.tsx'
 import { FormError } from '../../console/ui/field/FormError.tsx'
 import { AreaField } from '../../console/party-life/floating/AreaField.tsx'
 import { usePermission } from '../../console/ui/permissions.ts'
+import type { Input } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
-import { useAction } from '../../shared/query.ts'
+import { useAction, useOperation } from '../../shared/query.ts'
+import { RecordForm } from '../files/RecordForm.tsx'
+import { isInProvince } from '../../shared/installation.ts'
 
 type Establishment = ReturnsOf<typeof getEstablishment>
 interface Props {
@@ -23,10 +27,25 @@ interface Props {
 
 const inBothLanguages = (text: string) => ({ zh: text, en: text })
 
+function useAreaName(code: string | null): string {
+  const request = useOperation(getArea, { params: { code: (code ?? '').padEnd(12, '0') } }, { enabled: isInProvince(code ?? '') })
+  return request.data?.name ?? code ?? ''
+}
+
 export function UnitForm({ organisationId, id, unit, onDone }: Props & { unit: Establishment['units'][number] | undefined }) {
   const t = useT()
   const saving = useAction(putUnit)
-  const [areaCode, setAreaCode] = useState(unit?.areaCode ?? null)
+  const { name, kind, level, establishment } = unit ?? {}
+  const draft = useDraft<Answers>(`unit.${id}`, {
+    name,
+    kind,
+    level,
+    establishment,
+    areaCode: unit?.areaCode ?? null,
+    version: unit?.version,
+  })
+  const areaCode = draft.value['areaCode'] as string | null
+  const [ownArea, savedArea] = [useAreaName(areaCode), useAreaName(unit?.areaCode ?? null)]
   const form: Form<CompiledCondition> = {
     name: { words: inBothLanguages(t('appointments.unitName')), type: 'text' },
     kind: { words: inBothLanguages(t('appointments.unitKind')), type: 'one of', options: unitKinds.words },
@@ -34,23 +53,23 @@ export function UnitForm({ organisationId, id, unit, onDone }: Props & { unit: E
     establishment: { words: inBothLanguages(t('appointments.authorised')), type: 'number', between: [0, 100_000] },
   }
   return (
-    <CaseForm
+    <RecordForm
       form={form}
-      name={`${id}.${unit?.version}`}
-      before={unit ?? {}}
+      edit={draft}
+      conflictLabels={{ areaCode: { label: t('appointments.area'), format: (code) => (code === areaCode ? ownArea : savedArea) } }}
       act={t('console.save')}
       busy={saving.busy}
       problem={saving.problem}
-      onSend={(answers, clear) => {
-        const body = { ...answers, areaCode, version: unit?.version } as BodyIn<typeof putUnit>
+      onSend={(answers, version) => {
+        const body = { ...answers, areaCode, version } as Input<typeof putUnit>['body']
         saving.run({ params: { organisationId, unitId: id }, body }).then(
-          () => (clear(), onDone()),
+          () => (draft.clear(), onDone()),
           () => {},
         )
       }}
       last={
         <Field label={t('appointments.area')} hint={t('appointments.areaHint')} wide>
-          <AreaField code={areaCode} onArea={(area) => setAreaCode(area?.code ?? null)} />
+          <AreaField code={areaCode} onArea={(area) => draft.change({ areaCode: area?.code ?? null })} />
         </Field>
       }
     />
@@ -68,6 +87,17 @@ export function PositionForm({ organisationId, id, unitId, units, positions, onD
   const t = useT()
   const saving = useAction(putPosition)
   const position = positions.find((one) => one.id === id)
+  const { name, level, places = 1, leads, guarded } = position ?? {}
+  const draft = useDraft<Answers>(`position.${id}`, {
+    unitId: position?.unitId ?? unitId,
+    name,
+    level,
+    places,
+    reportsTo: position?.reportsTo ?? 'NOBODY',
+    leads,
+    guarded,
+    version: position?.version,
+  })
   const possibleSuperiors = positions.filter((one) => one.id !== id && one.abolishedOn === null)
   if (position?.abolishedOn) return <p>{t('appointments.abolishedOn', { day: position.abolishedOn })}</p>
   const form: Form<CompiledCondition> = {
@@ -94,19 +124,16 @@ export function PositionForm({ organisationId, id, unitId, units, positions, onD
   }
   return (
     <div className="stack">
-      <CaseForm
+      <RecordForm
         form={form}
-        name={`${id}.${position?.version}`}
-        before={{ unitId, places: 1, ...position, reportsTo: position?.reportsTo ?? 'NOBODY' }}
+        edit={draft}
         act={t('console.save')}
         busy={saving.busy}
         problem={saving.problem}
-        onSend={({ unitId: chosen = position?.unitId, reportsTo, ...answers }, clear) => {
-          const body = { ...answers, reportsTo: reportsTo === 'NOBODY' ? null : reportsTo, version: position?.version } as BodyIn<
-            typeof putPosition
-          >
+        onSend={({ unitId: chosen = position?.unitId, reportsTo, ...answers }, version) => {
+          const body = { ...answers, reportsTo: reportsTo === 'NOBODY' ? null : reportsTo, version } as Input<typeof putPosition>['body']
           saving.run({ params: { organisationId, unitId: String(chosen), positionId: id }, body }).then(
-            () => (clear(), onDone()),
+            () => (draft.clear(), onDone()),
             () => {},
           )
         }}

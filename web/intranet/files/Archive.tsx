@@ -1,6 +1,6 @@
 /** Archive tab (档案材料): the three ages with their evidence, the document catalogue by class, and the missing documents. */
 import { Button } from 'antd'
-import { useState } from 'react'
+import { useState, type ComponentProps } from 'react'
 import { ages, ageStates, decideAge, getArchive, getArchiveCatalogue, paperClasses, putPortrait } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import type { Purpose } from '#contract/intranet/personnel'
@@ -17,6 +17,8 @@ import { useFileDownload } from '../../shared/download.ts'
 import { type PaperDraft, PaperForm } from './PaperForm.tsx'
 import { FilePickerButton, formatDottedDate, type Fact, FileForm, type CadreFileParams, defineField } from './formParts.tsx'
 import { Scans } from './Scans.tsx'
+import { useFormValues } from '../../shared/questions.ts'
+import type { Answers } from '#procedures'
 
 export function Archive({ file, purpose, facts }: { file: CadreFileParams; purpose: Purpose; facts: readonly Fact[] }) {
   const t = useT()
@@ -58,7 +60,13 @@ export function Archive({ file, purpose, facts }: { file: CadreFileParams; purpo
               </button>
             </header>
             {editedPaper && (
-              <PaperForm key={editedPaper.id} file={file} facts={facts} paper={editedPaper} onDone={() => setEditedPaper(undefined)} />
+              <PaperForm
+                key={editedPaper.id}
+                file={file}
+                facts={facts}
+                paper={papers.find(({ id }) => id === editedPaper.id) ?? editedPaper}
+                onDone={() => setEditedPaper(undefined)}
+              />
             )}
             {papers.length === 0 && <p className="quiet">{t('dossier.nothing')}</p>}
             <ol className="dossier-lines">
@@ -156,10 +164,8 @@ function AgeRow({
         </Button>
       )}
       {rulingId !== undefined && (
-        <FileForm
-          form={{ day: defineField('dossier.decidedDay', 'day'), reason: defineField('dossier.reason', 'text') }}
-          before={{ day: proposed?.length === 10 ? proposed : undefined }}
-          act={t('dossier.decide')}
+        <RulingForm
+          day={proposed?.length === 10 ? proposed : undefined}
           busy={busy}
           problem={problem}
           onClose={close}
@@ -170,4 +176,11 @@ function AgeRow({
       )}
     </li>
   )
+}
+
+function RulingForm({ day, ...rest }: { day: string | undefined } & Omit<ComponentProps<typeof FileForm>, 'form' | 'edit' | 'act'>) {
+  const t = useT()
+  const edit = useFormValues<Answers>({ day })
+  const form = { day: defineField('dossier.decidedDay', 'day'), reason: defineField('dossier.reason', 'text') }
+  return <FileForm {...rest} form={form} edit={edit} act={t('dossier.decide')} />
 }

@@ -12,6 +12,7 @@ import type { Problem } from '../../shared/client.ts'
 import { type TranslationKey, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { type Fact, FileForm, periodFactKinds, toNamedOptions, type CadreFileParams, defineField, useFactForms } from './formParts.tsx'
+import { useFormValues } from '../../shared/questions.ts'
 
 interface FactFormProps {
   file: CadreFileParams
@@ -40,16 +41,31 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
   const unitNames = new Map(units.map((unit) => [unit.id, unit.name]))
   const linkField = linkFields[kind]
   const previousLinkedId = before?.positionId ?? before?.kinId ?? null
-  const [linkedId, setLinkedId] = useState(previousLinkedId)
-  const [kinName, setKinName] = useState(before?.answers['name'] as string | undefined)
+  const { from, until, positionId, unitId } = before ?? {}
+  const edit = useFormValues<Answers>({
+    ...before?.answers,
+    from: from ?? (kind === 'KIN' ? today : undefined),
+    until,
+    unitId,
+    linkedId: previousLinkedId,
+    version: before?.version,
+  })
+  const linkedId = edit.value['linkedId'] as string | null
+  const [chosen, setChosen] = useState<Chosen>()
+  function nameOfLinked(entryId: unknown): string {
+    const linked = positions.find((one) => one.id === entryId)
+    if (linked) return `${unitNames.get(linked.unitId)}${linked.name}`
+    if (entryId === null) return ''
+    return chosen?.entryId === entryId ? (chosen?.name ?? '') : ((before?.answers['name'] as string | undefined) ?? '')
+  }
   const position = positions.find((one) => one.id === linkedId)
-  const linkedName = position ? `${unitNames.get(position.unitId)}${position.name}` : (kinName ?? '')
+  const linkedName = nameOfLinked(linkedId)
   // Values that come from the linked record are left out of the form.
   const derivedAnswers: Answers =
     linkedId === null || linkedId === previousLinkedId ? {} : position ? { title: linkedName, level: position.level } : { name: linkedName }
   function choose(entry: Chosen | undefined) {
-    setLinkedId(entry?.entryId ?? null)
-    setKinName(entry?.name)
+    edit.change({ linkedId: entry?.entryId ?? null })
+    setChosen(entry)
   }
   const isUnusedImportField = (key: string) =>
     (key === 'jointTitle' || ((kind === 'SANCTION' || kind === 'EXPERIENCE') && ['formText', 'undated'].includes(key))) &&
@@ -63,7 +79,6 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
     ...(kind !== 'PARTICULARS' && { from: defineField(periodFactKinds.includes(kind) ? 'dossier.from' : 'dossier.on', 'day') }),
     ...(periodFactKinds.includes(kind) && { until: defineField('dossier.until', 'day', optional) }),
   }
-  const { from, until, positionId, unitId } = before ?? {}
 
   /** Closes the form if the change now waits for the office head's approval. Other errors stay visible in the form. */
   function closeIfAwaitingApproval({ code }: Problem) {
@@ -72,7 +87,7 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
     onDone()
   }
 
-  function send(values: Answers) {
+  function send(values: Answers, version: number | undefined) {
     const valueOf = (key: string) => (values[key] ?? null) as string | null
     const getsStart = before?.answers['undated'] !== undefined && valueOf('from') !== from
     const body = {
@@ -85,7 +100,7 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
       positionId: kind === 'OFFICE' ? linkedId : null,
       kinId: kind === 'KIN' ? linkedId : null,
       unitId: 'unitId' in form || positionId ? valueOf('unitId') : (unitId ?? null),
-      ...(before && { version: before.version }),
+      version,
     }
     saving.run({ params, body }).then(() => {
       // Sealed facts do not appear in the list, so confirm the save with a toast.
@@ -97,7 +112,8 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
   return (
     <FileForm
       form={form}
-      before={{ ...before?.answers, from: from ?? (kind === 'KIN' ? today : undefined), until, unitId }}
+      edit={edit}
+      conflictLabels={{ linkedId: linkField && { label: t(linkField.words), format: nameOfLinked } }}
       act={t('dossier.save')}
       busy={saving.busy}
       problem={saving.problem ?? deleting.problem}

@@ -129,7 +129,7 @@ function FileSection({ file, whole, part }: { file: CadreFileParams; whole: Retu
           file={file}
           id={editing.id}
           kind={editing.kind}
-          before={editing.before}
+          before={facts.find(({ id }) => id === editing.id) ?? editing.before}
           onDone={() => setEditing(undefined)}
         />
       )}

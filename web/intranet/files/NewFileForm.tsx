@@ -5,12 +5,14 @@ import { putCadre } from '#contract/intranet/cadres'
 import { importLrmx, openFromRoster } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { factKinds, sexes } from '#contract/intranet/personnel'
-import type { Member } from '#procedures'
+import type { Answers, Member } from '#procedures'
 import { CaseForm } from '../../console/core/cases/CaseForm.tsx'
 import { FormError } from '../../console/ui/field/FormError.tsx'
 import { useT } from '../../shared/i18n.ts'
 import { useAction } from '../../shared/query.ts'
 import { FilePickerButton, type CadreFileParams, formatFactPeriod, defineField, useFactForms } from './formParts.tsx'
+import { useFormValues } from '../../shared/questions.ts'
+import { RecordForm } from './RecordForm.tsx'
 
 interface NewFileProps {
   file: CadreFileParams
@@ -48,17 +50,20 @@ export function NewFileForm({ file, onDone }: NewFileProps) {
 export function CadreNameForm({ file, before, onDone }: NewFileProps & { before?: ReturnsOf<typeof putCadre> }) {
   const t = useT()
   const { run, busy, problem } = useAction(putCadre)
-  const unchangedFields = before && { memberId: before.memberId, version: before.version }
+  const edit = useFormValues<Answers>({ name: before?.name, sex: before?.sex, version: before?.version })
   return (
-    <CaseForm
-      name={null}
+    <RecordForm
+      edit={edit}
       form={{ name: defineField('dossier.name', 'text'), sex: defineField('dossier.sex', 'one of', { options: sexes.words }) }}
       act={t(before ? 'dossier.save' : 'dossier.open')}
       busy={busy}
       problem={problem}
-      {...(before && { before: { name: before.name, sex: before.sex }, onClose: onDone })}
-      onSend={(values) =>
-        void run({ params: file, body: { ...(values as { name: string; sex: 'MALE' }), ...unchangedFields } }).then(onDone, () => {})
+      {...(before && { onClose: onDone })}
+      onSend={(values, version) =>
+        void run({ params: file, body: { ...(values as { name: string; sex: 'MALE' }), memberId: before?.memberId, version } }).then(
+          onDone,
+          () => {},
+        )
       }
     />
   )

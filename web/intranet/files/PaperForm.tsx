@@ -1,13 +1,15 @@
 /** Form to add a document to the archive catalogue or correct its entry. */
 import { Button, Popconfirm } from 'antd'
 import { ages, type getArchive, paperClasses, putPaper, strikePaper } from '#contract/intranet/dossier'
-import type { BodyIn, ReturnsOf } from '#contract/operation'
+import type { ReturnsOf } from '#contract/operation'
 import { partOf } from '#contract/intranet/personnel'
 import type { Answers } from '#procedures'
 import { usePermission } from '../../console/ui/permissions.ts'
+import type { Input } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction } from '../../shared/query.ts'
 import { formatDottedDate, type Fact, FileForm, toNamedOptions, type CadreFileParams, defineField, useFactForms } from './formParts.tsx'
+import { useFormValues } from '../../shared/questions.ts'
 
 export type ArchivePaper = ReturnsOf<typeof getArchive>['papers'][number]
 /** The initial values of the document being added or edited. */
@@ -55,21 +57,33 @@ export function PaperForm({
     ...(showsFactField && { factId: defineField('dossier.paper.proves', 'one of', { ...optional, options: factOptions }) }),
     ...Object.fromEntries(ages.map((age) => [age, defineField(`dossier.paper.states.${age}`, 'text', optional)])),
   }
+  const { title, formedOn, pages, isCopy = false, source, factId, states } = paper
+  const edit = useFormValues<Answers>({
+    title,
+    class: paper.class,
+    formedOn,
+    pages,
+    isCopy,
+    source,
+    factId,
+    ...states,
+    version: paper.version,
+  })
 
-  function send({ bornOn, workingSince, joinedOn, ...values }: Answers) {
-    const defaults = { source: '', factId: showsFactField ? null : (paper.factId ?? null), version: paper.version }
+  function send({ bornOn, workingSince, joinedOn, ...values }: Answers, version: number | undefined) {
+    const defaults = { source: '', factId: showsFactField ? null : (factId ?? null), version }
     const body = {
       ...defaults,
       ...values,
       states: { bornOn: normalizeDate(bornOn), workingSince: normalizeDate(workingSince), joinedOn: normalizeDate(joinedOn) },
-    } as BodyIn<typeof putPaper>
+    } as Input<typeof putPaper>['body']
     saving.run({ params, body }).then(onDone, () => {})
   }
 
   return (
     <FileForm
       form={form}
-      before={{ isCopy: false, ...paper, ...paper.states }}
+      edit={edit}
       act={t('dossier.save')}
       busy={saving.busy}
       problem={saving.problem ?? deleting.problem}

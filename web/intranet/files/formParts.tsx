@@ -4,11 +4,11 @@ import { getFactForms, type getCadre } from '#contract/intranet/cadres'
 import type { ReturnsOf } from '#contract/operation'
 import type { FactKind } from '#contract/intranet/personnel'
 import type { CompiledCondition, Field, Form } from '#procedures'
-import { CaseForm } from '../../console/core/cases/CaseForm.tsx'
 import { formatCaseAnswers } from '../../shared/core/cases/caseAnswers.ts'
 import { Problem } from '../../shared/client.ts'
 import { type TranslationKey, useLocalize, localizedTextOf } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
+import { RecordForm } from './RecordForm.tsx'
 
 export type CadreFileParams = { organisationId: string; cadreId: string }
 export type Fact = ReturnsOf<typeof getCadre>['facts'][number]
@@ -34,7 +34,7 @@ const focusFirstInvalid = (form: HTMLElement | null) =>
  * Inline form in a cadre file. Shows each error at its field and focuses the first invalid one. On close, returns focus to the button that
  * opened it.
  */
-export function FileForm({ problem, ...rest }: Omit<ComponentProps<typeof CaseForm>, 'name'>) {
+export function FileForm({ problem, ...rest }: ComponentProps<typeof RecordForm>) {
   const containerRef = useRef<HTMLDivElement>(null)
   const [opener] = useState(document.activeElement as HTMLElement | null)
   useEffect(() => void (problem && focusFirstInvalid(containerRef.current)), [problem])
@@ -43,9 +43,11 @@ export function FileForm({ problem, ...rest }: Omit<ComponentProps<typeof CaseFo
     const key = path.slice(path.lastIndexOf('.') + 1)
     return { path: key in rest.form ? `body.answers.${key}` : path, message }
   })
+  // A conflict is passed on as it is, because `EditConflict` recognises a resolved one by its identity.
+  const shown = !problem || problem.code === 'STALE_VERSION' ? problem : new Problem(problem.code, problem.status, problem.message, fields)
   return (
     <div className="inset" ref={containerRef} onSubmit={() => focusFirstInvalid(containerRef.current)}>
-      <CaseForm {...rest} name={null} problem={problem && new Problem(problem.code, problem.status, problem.message, fields)} />
+      <RecordForm {...rest} problem={shown} />
     </div>
   )
 }

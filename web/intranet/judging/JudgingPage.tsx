@@ -106,7 +106,9 @@ function ApplicationDetail({ params }: { params: Params }) {
                 </ul>
               </section>
             )}
-            {isAssigning && <AssignReviewersForm params={params} judged={judged} onDone={() => setChanging(false)} />}
+            {isAssigning && (
+              <AssignReviewersForm params={params} judged={judged} onSend={() => setChanging(true)} onDone={() => setChanging(false)} />
+            )}
             {state === 'REVIEWED' && !changing && <Button onClick={() => setChanging(true)}>{t('judging.change')}</Button>}
             {state === 'TO_DECIDE' && isHead && <DecisionForm params={params} judged={judged} />}
             {(state === 'CHOSEN' || state === 'NOT_CHOSEN') && <p className="quiet">{t('judging.leaves')}</p>}
@@ -117,18 +119,25 @@ function ApplicationDetail({ params }: { params: Params }) {
   )
 }
 
+/** @param onSend must keep the form open, even if a colleague has assigned reviewers meanwhile */
 function AssignReviewersForm({
   params,
-  judged: { id, text, isFixed, least, reviewers },
+  judged: { id, text, isFixed, least, reviewers, assignmentVersion },
+  onSend,
   onDone,
-}: ApplicationFormProps & { onDone: () => void }) {
+}: ApplicationFormProps & { onSend: () => void; onDone: () => void }) {
   const t = useT()
   const localize = useLocalize()
   const assigning = useAction(putReviewers)
   const unanswered = reviewers.filter(({ answered }) => !answered)
   const eligible = unanswered.filter(({ conflict }) => conflict === null)
   const conflicts = unanswered.flatMap(({ name, conflict }) => (conflict === null ? [] : [`${name} ${localize(conflict)}`]))
-  const draft = useDraft(`blinded.${id}`, { text, reviewers: eligible.filter(({ seated }) => seated).map(({ accountId }) => accountId) })
+  const draft = useDraft(`blinded.${id}`, {
+    text,
+    reviewers: eligible.filter(({ seated }) => seated).map(({ accountId }) => accountId),
+    version: assignmentVersion,
+  })
+  const formatReviewers = (ids: string[]) => reviewers.flatMap(({ accountId, name }) => (ids.includes(accountId) ? name : [])).join('\n')
   return (
     <Form
       label={t('judging.give')}
@@ -138,8 +147,12 @@ function AssignReviewersForm({
         text: !isFixed && { type: 'text', label: t('judging.text'), hint: t('judging.textHint'), longest: 4000, lines: 6, wide: true },
       }}
       toldBelow={{ reviewers: t('judging.reviewers') }}
+      conflictLabels={{ reviewers: { label: t('judging.reviewers'), format: formatReviewers } }}
       action={assigning}
-      onSend={(body) => assigning.run({ params, body })}
+      onSend={(body) => {
+        onSend()
+        return assigning.run({ params, body })
+      }}
       onDone={onDone}
     >
       <CheckboxChips

@@ -11,6 +11,7 @@ import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { CoverEditor } from './CoverEditor.tsx'
+import { EditConflict } from '../../shared/form/EditConflict.tsx'
 import './papers.css'
 
 type Judged = ReturnsOf<typeof getJudged>
@@ -86,16 +87,22 @@ function PageCheck({ params, page, isFixed, isUndecided, onDone }: PageCheckProp
   const t = useT()
   const request = useOperation(getOriginalPage, { params })
   const checking = useAction(checkPage)
-  const draft = useDraft(`covers.${page.id}`, { covers: page.covers })
-  const { covers } = isFixed ? page : draft.value
+  const draft = useDraft(`covers.${page.id}`, { covers: page.covers, state: page.state, version: page.version })
+  const { covers, version } = isFixed ? page : draft.value
   const editor = useRef<HTMLDivElement>(null)
 
   /** A released page goes back to unchecked, so that reviewers never get fewer covers than the screen shows. */
   function changeCovers(changed: Cover[]) {
-    draft.set({ covers: changed })
+    draft.change({ covers: changed })
     if (page.state === 'RELEASED' && !checking.busy)
-      void checking.run({ params, body: { state: 'UNCHECKED', covers: changed } }).catch(() => {})
+      void checking.run({ params, body: { state: 'UNCHECKED', covers: changed, version } }).then(
+        (saved) => draft.change({ state: 'UNCHECKED', version: saved.version }),
+        () => {},
+      )
   }
+
+  const formatCover = ({ left, top }: Cover, index: number) =>
+    `${t('judging.paper.cover', { number: index + 1 })} (${Math.round(left)}%, ${Math.round(top)}%)`
 
   function addCover() {
     flushSync(() => changeCovers([...covers, newCover]))
@@ -103,7 +110,7 @@ function PageCheck({ params, page, isFixed, isUndecided, onDone }: PageCheckProp
   }
 
   const save = (state: 'RELEASED' | 'WITHHELD') =>
-    void checking.run({ params, body: { state, covers } }).then(
+    void checking.run({ params, body: { state, covers, version } }).then(
       () => (draft.clear(), onDone()),
       // `FormError` shows the problem.
       () => {},
@@ -138,7 +145,16 @@ function PageCheck({ params, page, isFixed, isUndecided, onDone }: PageCheckProp
               </Popconfirm>
             </div>
           )}
-          <FormError problem={checking.problem} />
+          <EditConflict
+            edit={draft}
+            problem={checking.problem}
+            labels={{
+              covers: { label: t('judging.paper.covers'), format: (all) => all.map(formatCover).join('\n') },
+              state: { label: t('judging.state'), format: (state) => t(pageStates.words[state]) },
+            }}
+          >
+            <FormError problem={checking.problem} />
+          </EditConflict>
           <div ref={editor}>
             <CoverEditor
               src={`data:image/webp;base64,${picture}`}

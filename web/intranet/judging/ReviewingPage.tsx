@@ -26,7 +26,7 @@ export function ReviewingPage() {
   const columns = useColumns()
   const organisationId = useSession().post?.organisationId ?? ''
   const request = useOperation(listMyReviews, { params: { organisationId } })
-  const { items = [], declared } = request.data ?? {}
+  const { items = [], declared, declaredVersion = 0 } = request.data ?? {}
   return (
     <ListPage
       label={t('judging.mine')}
@@ -52,7 +52,14 @@ export function ReviewingPage() {
         ties: (_mine, open) =>
           declared !== undefined && {
             title: t('judging.declare'),
-            body: <DeclareTiesForm organisationId={organisationId} declared={declared} onDone={() => open()} />,
+            body: (
+              <DeclareTiesForm
+                organisationId={organisationId}
+                declared={declared}
+                declaredVersion={declaredVersion}
+                onDone={() => open()}
+              />
+            ),
           },
       }}
     />
@@ -62,7 +69,7 @@ export function ReviewingPage() {
 function ReviewForm({ organisationId, seat, onDone }: ReviewerFormProps & { seat: MyReviews['items'][number] }) {
   const t = useT()
   const saving = useAction(putVerdict)
-  const draft = useDraft(`review.${seat.id}`, { verdict: seat.verdict ?? ('' as const), opinion: seat.opinion })
+  const draft = useDraft(`review.${seat.id}`, { verdict: seat.verdict ?? ('' as const), opinion: seat.opinion, version: seat.version })
   const isRecusing = draft.value.verdict === 'ASIDE'
   return (
     <>
@@ -91,10 +98,10 @@ function ReviewForm({ organisationId, seat, onDone }: ReviewerFormProps & { seat
         ready={draft.value.verdict !== ''}
         sure={isRecusing && t('judging.asideSure')}
         action={saving}
-        onSend={({ verdict, opinion }) =>
+        onSend={({ verdict, opinion, version }) =>
           saving.run({
             params: { organisationId, seatId: seat.id },
-            body: { verdict: verdict || 'ASIDE', opinion: isRecusing ? '' : opinion },
+            body: { verdict: verdict || 'ASIDE', opinion: isRecusing ? '' : opinion, version },
           })
         }
         onDone={onDone}
@@ -103,10 +110,15 @@ function ReviewForm({ organisationId, seat, onDone }: ReviewerFormProps & { seat
   )
 }
 
-function DeclareTiesForm({ organisationId, declared, onDone }: ReviewerFormProps & Pick<MyReviews, 'declared'>) {
+function DeclareTiesForm({
+  organisationId,
+  declared,
+  declaredVersion,
+  onDone,
+}: ReviewerFormProps & Pick<MyReviews, 'declared' | 'declaredVersion'>) {
   const t = useT()
   const declaring = useAction(declareTies)
-  const draft = useDraft(`ties.${organisationId}`, declared ?? { unit: '', ties: '' })
+  const draft = useDraft(`ties.${organisationId}`, { unit: '', ties: '', ...declared, version: declaredVersion })
   return (
     <Form
       label={t('judging.declare')}

@@ -16,6 +16,8 @@ export function SearchForm({ organisationId }: { organisationId: string }) {
   const { criteria: applied, columns, setSearch } = useSearch()
   const [criteria, setCriteria] = useState(applied)
   const [name, setName] = useState('')
+  // The saved search that the criteria were taken from, as it was then.
+  const [opened, setOpened] = useState<{ name: string; version: number }>()
   const saved = useOperation(listSavedSearches, { params: { organisationId } }).data?.items ?? []
   const [saving, deleting] = [useAction(putSavedSearch), useAction(deleteSavedSearch)]
   const change = (key: keyof Criteria, value: string | number | undefined) =>
@@ -28,7 +30,9 @@ export function SearchForm({ organisationId }: { organisationId: string }) {
   const current = { ...criteria, q: applied.q, unitId: applied.unitId, level: applied.level }
   function save() {
     apply(current)
-    const body = { name: name.trim(), criteria: current, columns: [...columns] }
+    const replaced = [opened, ...saved].find((search) => search?.name === name.trim())
+    setOpened(undefined)
+    const body = { name: name.trim(), criteria: current, columns: [...columns], version: replaced?.version }
     saving.run({ params: { organisationId, searchId: newId() }, body }).then(
       () => setName(''),
       () => {},
@@ -52,7 +56,7 @@ export function SearchForm({ organisationId }: { organisationId: string }) {
           <span className="quiet">{t('cadreRoster.saved')}</span>
           {saved.map((search) => (
             <span key={search.id}>
-              <Button size="small" onClick={() => apply(search.criteria, search.columns)}>
+              <Button size="small" onClick={() => (setOpened(search), apply(search.criteria, search.columns))}>
                 {search.name}
               </Button>
               <Popconfirm

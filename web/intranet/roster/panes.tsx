@@ -107,14 +107,15 @@ interface OrderListProps extends Pick<RosterPaneProps, 'params'> {
   title: string
   of: 'units' | 'positions' | 'people'
   rows: readonly { id: string; name: string }[]
+  version: number | undefined
 }
 
-function OrderList({ params, title, of, rows }: OrderListProps) {
+function OrderList({ params, title, of, rows, version }: OrderListProps) {
   const t = useT()
   const saving = useAction(putRosterOrder)
   function move(id: string, to: number) {
     const ids = rows.flatMap((row) => (row.id === id ? [] : [row.id])).toSpliced(to, 0, id)
-    if (!saving.busy && to >= 0 && to < rows.length) saving.run({ params, body: { of, ids } }).catch(() => {})
+    if (!saving.busy && to >= 0 && to < rows.length) saving.run({ params, body: { of, ids, version } }).catch(() => {})
   }
   if (rows.length < 2) return null
   return (
@@ -148,20 +149,33 @@ function OrderList({ params, title, of, rows }: OrderListProps) {
 export function RosterOrder({ params, purpose }: RosterPaneProps) {
   const t = useT()
   const { unitId } = useSearch().criteria
-  const { units = [], positions = [] } = useOperation(listUnits, { params }).data ?? {}
+  const { units = [], positions = [], orderVersions } = useOperation(listUnits, { params }).data ?? {}
   const query = { purpose, unitId, columns: 'post', limit: 200 }
-  const people = useOperation(searchCadres, { params, query }, { enabled: unitId !== undefined }).data?.items ?? []
+  const people = useOperation(searchCadres, { params, query }, { enabled: unitId !== undefined }).data
   const own = positions.filter((position) => position.unitId === unitId && position.abolishedOn === null)
   return (
     <div className="stack">
       <p className="quiet">{t('cadreRoster.orderHint')}</p>
       {unitId === undefined ? (
-        <OrderList params={params} title={t('dossier.unit')} of="units" rows={units} />
+        <OrderList params={params} title={t('dossier.unit')} of="units" rows={units} version={orderVersions?.units} />
       ) : (
         <>
-          <OrderList params={params} title={t('appointments.position')} of="positions" rows={own} />
+          <OrderList
+            params={params}
+            title={t('appointments.position')}
+            of="positions"
+            rows={own}
+            version={orderVersions?.positions[unitId]}
+          />
           {[...own, { id: null, name: t('cadreRoster.others') }].map(({ id, name }) => (
-            <OrderList key={id} params={params} title={name} of="people" rows={people.filter(({ positionId }) => positionId === id)} />
+            <OrderList
+              key={id}
+              params={params}
+              title={name}
+              of="people"
+              rows={people?.items.filter(({ positionId }) => positionId === id) ?? []}
+              version={people?.orderVersions[id ?? '']}
+            />
           ))}
         </>
       )}

@@ -11,6 +11,7 @@ import {
   checkIdempotency,
   sql,
   validationError,
+  DomainError,
 } from '#platform'
 import { type IndicatorOverride, formatPoints } from '#rules'
 import type { SessionWithAssessment } from './sessions/lifecycle.ts'
@@ -66,13 +67,13 @@ export function assertAssessmentInProgress({ state }: Assessment): void {
 
 /**
  * Records a deduction, bonus or veto for an indicator without a formula.
- * @throws DomainError INVALID, WRONG_STATE, SAME_PERSON, ID_TAKEN
+ * @throws DomainError INVALID, WRONG_STATE, SAME_PERSON, ID_TAKEN, STALE_VERSION
  */
 export async function recordFinding(
   ctx: Context,
   sitting: SessionWithAssessment,
   id: string,
-  body: BodyOf<typeof putFinding>,
+  { version, ...body }: BodyOf<typeof putFinding>,
 ): Promise<void> {
   const { session, assessment } = sitting
   const before = await ctx.find(sql<typeof body & { sessionId: string }>`
@@ -89,7 +90,9 @@ export async function recordFinding(
     throw validationError('INVALID', 'body.value', '一票否决仅可选择“是”或“否”。', 'A veto must be yes or no.')
   if (kind !== 'VETO' && body.value > weight)
     throw validationError('INVALID', 'body.value', `本项最多${formatPoints(weight)}分。`, `The maximum is ${formatPoints(weight)}.`)
-  if ((await listSessionFindings(ctx, session)).some(({ code, byAppeal }) => code === body.code && byAppeal))
+  const earlier = (await listSessionFindings(ctx, session)).filter(({ code }) => code === body.code)
+  if (earlier.some(({ byAppeal }) => byAppeal))
     throw domainError('WRONG_STATE', '本项已经申诉复核，不可修改。', 'This item was decided on appeal and cannot be changed.')
+  if (version !== undefined && version !== earlier.length) throw new DomainError('STALE_VERSION')
   await addFinding(ctx, sitting, id, { ...body, byAppeal: false })
 }

@@ -27,6 +27,7 @@ import {
   makeFinding,
   sendAllResults,
 } from '../../../test/drivers/results.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 const rubric = [
   { from: 0, words: '作用不明显' },
@@ -380,6 +381,19 @@ describe('rectification', () => {
 })
 
 describe('closing', () => {
+  test('a finding does not supersede a newer one that its author has not seen', async () => {
+    const params = atOffice('third')
+    await expectNoLostUpdate({
+      readVersion: async () =>
+        (await releaser.call(contract.getResult, { params })).findings.findLast(({ code }) => code === '3')?.version ?? 0,
+      save: (which, version) =>
+        findingAuthor.ask(contract.putFinding, {
+          params: { ...params, findingId: randomUUID() },
+          body: { code: '3', value: which * 100, reason: '台账复核', version },
+        }),
+    })
+  })
+
   let files: Map<string, Buffer>
 
   test('is rejected until the appeal period ends; an appeal on the last day can correct a panel mark', async () => {

@@ -12,6 +12,7 @@ import { createTestApp, type Person, type TestApp } from '#test-app'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { readPdf } from '../../../test/readers/pdf.ts'
 import { addQuestion, openClass } from '../../../test/drivers/training.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let town: Person
@@ -117,6 +118,19 @@ test('an essay waits for its mark, and retakes are limited', async () => {
   expect(await town.refusal(exams.markAttempt, marking(11))).toMatchObject({ code: 'INVALID' })
   expect(await town.call(exams.markAttempt, marking(7.5))).toMatchObject({ mark: 12.5, isPassed: true })
   expect(await learner.refusal(exams.startAttempt, again())).toMatchObject({ code: 'WRONG_STATE' })
+})
+
+test('a mark is not saved over the newer mark of a colleague', async () => {
+  const { params, attempt, save } = await start([await question({ type: 'ESSAY', options: [], key: [] })])
+  await save([[0, ['先通知，再开会。']]], true)
+  await expectNoLostUpdate({
+    readVersion: async () => (await town.call(exams.listAttempts, { params, query: { memberId: attempt.memberId } })).items[0]?.version,
+    save: (which, version) =>
+      town.ask(exams.markAttempt, {
+        params: { ...params, attemptId: attempt.id },
+        body: { marks: [{ index: 0, earned: which }], version },
+      }),
+  })
 })
 
 test('editing a question changes no finished attempt until the organiser regrades it', async () => {

@@ -6,6 +6,7 @@ import { listFileAccessLog, readCadreFileAudited } from './auditedRead.ts'
 import { endOpening, listOpenings, openSealed } from './sealed.ts'
 import { putPosition, putUnit, listUnitsAndPositions } from './units.ts'
 import { putCadre, putFact, strikeFact } from './write.ts'
+import { readOrderVersions } from './roster/orderVersions.ts'
 
 export const routes = (services: Services): RouteHandler[] => [
   handle(contract.getFactForms, () => Promise.resolve(factForms as ReturnsOf<typeof contract.getFactForms>)),
@@ -13,7 +14,11 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.getCadre, (ctx, { node, params, query }) => readCadreFileAudited(ctx, services, node, params.cadreId, query.purpose)),
   handle(contract.putFact, (ctx, call) => putFact(ctx, services, call)),
   handle(contract.strikeFact, (ctx, call) => done(strikeFact(ctx, services, call))),
-  handle(contract.listUnits, (ctx, { node }) => listUnitsAndPositions(ctx, node)),
+  handle(contract.listUnits, async (ctx, { node }) => ({
+    // Read first, so that the versions are never newer than the lists.
+    orderVersions: await readOrderVersions(ctx, node),
+    ...(await listUnitsAndPositions(ctx, node)),
+  })),
   handle(contract.putUnit, (ctx, call) => done(putUnit(ctx, services, call))),
   handle(contract.putPosition, (ctx, call) => done(putPosition(ctx, services, call))),
   handle(contract.openSealed, (ctx, call) => done(openSealed(ctx, services, call))),

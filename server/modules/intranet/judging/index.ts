@@ -6,7 +6,7 @@ import { streamsHook } from '#modules/core/exchange'
 import { lazySeed, done, handle, handleInSteps, type Module, postHolder } from '#platform'
 import { incomingApplicationStream } from './application.ts'
 import { decideApplication, getApplication, listApplications, putReviewers } from './office.ts'
-import { checkPage, getOriginalPage, incomingPaperStream } from './papers.ts'
+import { checkPage, getOriginalPage, incomingPaperStream, pageVersionOf } from './papers.ts'
 import { getReleasedPage } from './releasedPages.ts'
 import { declareTies, listMyReviews, putVerdict } from './reviewer.ts'
 import { tasks } from './tasks.ts'
@@ -39,7 +39,10 @@ export const judging: Module = {
     handle(contract.listJudged, (ctx, { node, query }) => listApplications(ctx, services, node, query)),
     handle(contract.getJudged, (ctx, { node, params }) => getApplication(ctx, services, node, params.applicationId)),
     handle(contract.getOriginalPage, (ctx, { node, params }) => getOriginalPage(ctx, services, node, params)),
-    handle(contract.checkPage, (ctx, { node, params, body }) => done(checkPage(ctx, services, node, params, body))),
+    handle(contract.checkPage, async (ctx, { node, params, body }) => ({
+      ...(await done(checkPage(ctx, services, node, params, body))),
+      version: pageVersionOf(body),
+    })),
     handle(contract.putReviewers, (ctx, { node, params, body }) => done(putReviewers(ctx, services, node, params.applicationId, body))),
     handle(contract.decideJudged, (ctx, { node, params, body }) =>
       done(decideApplication(ctx, services, node, params.applicationId, body.chosen)),

@@ -10,6 +10,7 @@ import { transferPackages, pairZones } from '../../../test/drivers/exchange.ts'
 import { deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
 import { applyAsTalent, checkTalent, reviewAll, signInReviewer, type TalentDesks, talentDesks } from '../../../test/drivers/talent.ts'
 import { afterRetention } from '../../../test/drivers/retention.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let extranet: TestApp
 let intranet: TestApp
@@ -165,4 +166,29 @@ test('a reviewer who joins the personnel office can only recuse themselves', asy
   await expect(reviewAll(joiner, organisationId, 'FOR', '同意')).rejects.toThrow('回避')
   await reviewAll(joiner, organisationId, 'ASIDE', '')
   expect(await taskTitles(officer)).toEqual(['1份人才申报待分配专家'])
+})
+
+test('an assignment, a declaration and a verdict are not saved over newer ones', async () => {
+  const reviewer = await signInReviewer(intranet, extranet.node('省委'), '陈五', '云南大学')
+  const readOwn = () => reviewer.call(contract.listMyReviews, { params: { organisationId } })
+  await expectNoLostUpdate({
+    readVersion: async () => (await readOwn()).declaredVersion,
+    save: (which, version) =>
+      reviewer.ask(contract.declareTies, { params: { organisationId }, body: { unit: '云南大学', ties: `亲属${which}`, version } }),
+  })
+  const { params, giving } = await submitApplication('赵夏荷', 8)
+  await expectNoLostUpdate({
+    readVersion: async () => (await officer.call(contract.getJudged, { params })).assignmentVersion,
+    save: (which, version) =>
+      officer.ask(contract.putReviewers, {
+        params,
+        body: { ...giving([reviewer, reviewers[0], reviewers[1]], `第${which}稿`).body, version },
+      }),
+  })
+  const seatId = (await readOwn()).items[0]?.id ?? ''
+  await expectNoLostUpdate({
+    readVersion: async () => (await readOwn()).items[0]?.version,
+    save: (which, version) =>
+      reviewer.ask(contract.putVerdict, { params: { organisationId, seatId }, body: { verdict: 'FOR', opinion: `意见${which}`, version } }),
+  })
 })

@@ -17,6 +17,8 @@ import {
   type Services,
   sql,
   validationError,
+  assertUnchanged,
+  versionOf,
 } from '#platform'
 import { redactApplicant, findReviewerConflict, findUnredactedName, type LocalizedText } from '#rules'
 import { results } from '#modules/public-services/talents'
@@ -82,6 +84,9 @@ async function listReviewerCandidates(ctx: Context, keys: Keys, office: Node, { 
   })
 }
 
+/** Returns the values that `putReviewers` replaces. A verdict does not change them. */
+const assignmentOf = ({ text, seats }: ApplicationDetail) => ({ text, reviewers: seats.map(({ accountId }) => accountId).toSorted() })
+
 export async function getApplication(ctx: Context, keys: Keys, office: Node, id: string): Promise<ReturnsOf<typeof contract.getJudged>> {
   const application = await lockUnlessOwn(ctx, keys, office, id)
   const { said, text, seats } = application
@@ -93,7 +98,13 @@ export async function getApplication(ctx: Context, keys: Keys, office: Node, id:
   })
   ctx.audit({ operation: 'judging.getJudged', county: office.county, subjectId: id, rows: 1 })
   const { unit, line, signers, recommendation } = said
-  const review = { text: text ?? redactApplicant(said.work, said), isFixed: seats.some(hasVerdict), least: minVerdicts(), reviewers }
+  const review = {
+    text: text ?? redactApplicant(said.work, said),
+    isFixed: seats.some(hasVerdict),
+    least: minVerdicts(),
+    reviewers,
+    assignmentVersion: versionOf(assignmentOf(application)),
+  }
   return { ...toListRow(application), unit, line, signers, recommendation, ...review, ...(await summarisePapers(ctx, keys, application)) }
 }
 
@@ -108,14 +119,14 @@ function findPinyinName(text: string, name: string): string | undefined {
 /**
  * Saves the anonymised text and assigns the reviewers.
  * @throws DomainError INVALID for a name left in the text, a reviewer with a conflict, or too few reviewers; WRONG_STATE, also
- * while pages are unchecked
+ * while pages are unchecked; STALE_VERSION
  */
 export async function putReviewers(
   ctx: Context,
   keys: Keys,
   office: Node,
   id: string,
-  { text, reviewers }: BodyOf<typeof contract.putReviewers>,
+  { text, reviewers, version }: BodyOf<typeof contract.putReviewers>,
 ): Promise<void> {
   const application = await lockUnlessOwn(ctx, keys, office, id)
   const { county, said, seats } = application
@@ -125,6 +136,7 @@ export async function putReviewers(
     pending.length === seats.length - answered.length && pending.every((one) => seats.some(({ accountId }) => accountId === one))
   if (isSame && text === application.text) return
   assertUndecided(application)
+  await assertUnchanged(ctx, { key: `reviewers ${id}`, version, read: async () => assignmentOf(application) })
   await assertPapersChecked(ctx, keys, application)
   const remainingName = findUnredactedName(text, said) ?? findPinyinName(text, said.name)
   if (remainingName !== undefined)

@@ -20,6 +20,7 @@ import {
 } from '../../../test/drivers/exchange.ts'
 import { seedOffices } from '../../../test/fixtures/offices.ts'
 import { applyAsTalent, checkTalent, reviewAll, signInReviewer, type TalentDesks, talentDesks } from '../../../test/drivers/talent.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let extranet: TestApp
 let intranet: TestApp
@@ -197,4 +198,22 @@ test('a paper that arrives before its application is imported with the late pack
   }
   expect(refusedCounts).toEqual([1, 0])
   expect(await read()).toMatchObject({ missingPapers: 0, papers: [{ name: '奖状.jpg', pages: [{ state: 'UNCHECKED' }] }] })
+})
+
+test('the covers of a page are not saved over newer ones', async () => {
+  const { params, read } = await submitApplication('赵夏荷', 8, { '奖状.jpg': await buildPhoto() })
+  await renderPapers()
+  await transferPackages(extranet, intranet)
+  const readPage = async () => (await read()).papers[0]?.pages[0] ?? expect.unreachable()
+  const pageParams = { ...params, pageId: (await readPage()).id }
+  await expectNoLostUpdate({
+    readVersion: async () => (await readPage()).version,
+    save: (which, version) =>
+      officer.ask(contract.checkPage, {
+        params: pageParams,
+        body: { state: 'RELEASED', covers: [{ left: which, top: 100 / 3, width: 5, height: 5 }], version },
+      }),
+  })
+  const saved = await officer.call(contract.checkPage, { params: pageParams, body: { state: 'WITHHELD', covers: [] } })
+  expect(saved.version).toBe((await readPage()).version)
 })

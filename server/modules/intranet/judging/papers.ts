@@ -3,11 +3,14 @@ import type * as contract from '#contract/intranet/judging'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type { Stream } from '#modules/core/exchange'
 import { type Paper, paperStream } from '#modules/public-services/talents'
-import { type Context, domainError, insert, type Node, sql } from '#platform'
+import { type Context, domainError, insert, type Node, sql, assertUnchanged, versionOf } from '#platform'
 import { type ApplicationDetail, assertUndecided, hasVerdict, type Keys, lockUnlessOwn, type State } from './application.ts'
 
 type PaperSummary = ReturnsOf<typeof contract.getJudged>['papers'][number]
 type PageParams = Record<'applicationId' | 'pageId', string>
+type PageCheck = Pick<PaperSummary['pages'][number], 'state' | 'covers'>
+
+export const pageVersionOf = ({ state, covers }: PageCheck): number => versionOf({ state, covers })
 
 /** Imports a paper. One that arrives before its application is rejected, and the exchange retries it after the next import. */
 export const incomingPaperStream: Stream<Paper> = {
@@ -39,12 +42,18 @@ export async function summarisePapers(
   { secrets }: Keys,
   { county, id, said }: ApplicationDetail,
 ): Promise<{ papers: PaperSummary[]; missingPapers: number }> {
-  const rows = await ctx.query(sql<Omit<PaperSummary, 'name'> & { nameSealed: Buffer }>`
+  const rows = await ctx.query(sql<
+    Pick<PaperSummary, 'number' | 'pageCount'> & { nameSealed: Buffer; pages: (PageCheck & { id: string })[] }
+  >`
     select number, name_sealed, page_count, (
       select coalesce(jsonb_agg(jsonb_build_object('id', g.id, 'state', g.state, 'covers', g.covers) order by g.number), '[]')
       from judging.page g where g.county = p.county and g.application_id = p.application_id and g.paper_number = p.number) as pages
     from judging.paper p where county = ${county} and application_id = ${id} order by number`)
-  const papers = rows.map(({ nameSealed, ...paper }) => ({ ...paper, name: secrets.open(nameSealed) }))
+  const papers = rows.map(({ nameSealed, pages, ...paper }) => ({
+    ...paper,
+    name: secrets.open(nameSealed),
+    pages: pages.map((page) => ({ ...page, version: pageVersionOf(page) })),
+  }))
   return { papers, missingPapers: Math.max(0, (said.papers ?? 0) - papers.length) }
 }
 
@@ -83,14 +92,14 @@ export async function getOriginalPage(
 /**
  * Releases a page with its covers, withholds it, or reopens its check. The first verdict fixes the pages, so that all reviewers judge the
  * same material. A page that reveals the applicant can still be withheld.
- * @throws DomainError NOT_FOUND, WRONG_STATE
+ * @throws DomainError NOT_FOUND, WRONG_STATE, STALE_VERSION
  */
 export async function checkPage(
   ctx: Context,
   keys: Keys,
   office: Node,
   { applicationId, pageId }: PageParams,
-  { state, covers }: BodyOf<typeof contract.checkPage>,
+  { state, covers, version }: BodyOf<typeof contract.checkPage>,
 ): Promise<void> {
   const application = await lockUnlessOwn(ctx, keys, office, applicationId)
   const isPage = sql`county = ${office.county} and application_id = ${applicationId} and id = ${pageId}`
@@ -101,6 +110,8 @@ export async function checkPage(
   assertUndecided(application)
   if (state !== 'WITHHELD' && application.seats.some(hasVerdict))
     throw domainError('WRONG_STATE', '已有专家提交意见，送审附件不可修改。', 'The pages cannot be changed after a review is submitted.')
+  const read = () => ctx.get(sql<PageCheck>`select state, covers from judging.page where ${isPage}`)
+  await assertUnchanged(ctx, { key: `judged page ${pageId}`, version, read })
   await ctx.query(sql`update judging.page set state = ${state}, covers = ${coversJson} where ${isPage}`)
   ctx.happened('judging.page.checked', office, applicationId)
 }

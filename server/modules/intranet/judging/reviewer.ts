@@ -2,7 +2,18 @@
 import type * as contract from '#contract/intranet/judging'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { innerRoles } from '#contract/roles'
-import { type Context, DomainError, isContributorSql, listPostHolders, type Node, put, sql, validationError } from '#platform'
+import {
+  type Context,
+  DomainError,
+  isContributorSql,
+  listPostHolders,
+  type Node,
+  put,
+  sql,
+  validationError,
+  assertUnchanged,
+  versionOf,
+} from '#platform'
 import { findReviewerConflict } from '#rules'
 import {
   belongsToOffice,
@@ -18,13 +29,18 @@ import {
 } from './application.ts'
 import { listReleasedPageIds } from './releasedPages.ts'
 
-type Declaration = BodyOf<typeof contract.declareTies>
+type Declaration = Omit<BodyOf<typeof contract.declareTies>, 'version'>
 
 export const decryptDeclaration = ({ secrets }: Keys, sealed: Buffer): Declaration => JSON.parse(secrets.open(sealed)) as Declaration
 
 export const findDeclaration = (ctx: Context, office: Node): Promise<{ sealed: Buffer } | undefined> =>
   ctx.find(sql<{ sealed: Buffer }>`
     select declared_sealed as sealed from judging.reviewer r where ${belongsToOffice('r', office)} and account_id = ${ctx.account.id}`)
+
+async function readDeclaration(ctx: Context, keys: Keys, office: Node): Promise<Declaration | null> {
+  const stored = await findDeclaration(ctx, office)
+  return stored === undefined ? null : decryptDeclaration(keys, stored.sealed)
+}
 
 interface Seat {
   id: string
@@ -45,7 +61,7 @@ export const listOwnSeats = (ctx: Context, office: Node): Promise<Seat[]> =>
     order by a.due_on, a.id`)
 
 export async function listMyReviews(ctx: Context, keys: Keys, office: Node): Promise<ReturnsOf<typeof contract.listMyReviews>> {
-  const declared = await findDeclaration(ctx, office)
+  const declared = await readDeclaration(ctx, keys, office)
   const items = await Promise.all(
     (await listOwnSeats(ctx, office)).map(async ({ id, applicationId, dueOn, verdict, saidSealed, textSealed, opinionSealed }) => ({
       id,
@@ -58,7 +74,11 @@ export async function listMyReviews(ctx: Context, keys: Keys, office: Node): Pro
     })),
   )
   ctx.audit({ operation: 'judging.listMyReviews', county: office.county, subjectId: null, rows: items.length })
-  return { declared: declared === undefined ? null : decryptDeclaration(keys, declared.sealed), items }
+  return {
+    declared,
+    declaredVersion: versionOf(declared),
+    items: items.map((item) => ({ ...item, version: versionOf({ verdict: item.verdict, opinion: item.opinion }) })),
+  }
 }
 
 async function saveVerdict(
@@ -79,8 +99,20 @@ async function saveVerdict(
 /**
  * Saves the reviewer's unit and ties. A resulting conflict recuses them permanently, so guessing an applicant's name costs them that
  * review.
+ * @throws DomainError STALE_VERSION
  */
-export async function declareTies(ctx: Context, keys: Keys, office: Node, declared: Declaration): Promise<void> {
+export async function declareTies(
+  ctx: Context,
+  keys: Keys,
+  office: Node,
+  { version, ...declared }: BodyOf<typeof contract.declareTies>,
+): Promise<void> {
+  await assertUnchanged(ctx, {
+    key: `ties ${office.id} ${ctx.account.id}`,
+    version,
+    read: () => readDeclaration(ctx, keys, office),
+    next: declared,
+  })
   const before = await findDeclaration(ctx, office)
   if (before !== undefined && keys.secrets.open(before.sealed) === JSON.stringify(declared)) return
   const row = {
@@ -100,14 +132,14 @@ export async function declareTies(ctx: Context, keys: Keys, office: Node, declar
 
 /**
  * Saves a verdict. It can be changed until the head decides, but a recusal is final.
- * @throws DomainError INVALID without reasons or from office staff, WRONG_STATE, NOT_FOUND
+ * @throws DomainError INVALID without reasons or from office staff, WRONG_STATE, NOT_FOUND, STALE_VERSION
  */
 export async function putVerdict(
   ctx: Context,
   keys: Keys,
   office: Node,
   seatId: string,
-  { verdict, opinion }: BodyOf<typeof contract.putVerdict>,
+  { verdict, opinion, version }: BodyOf<typeof contract.putVerdict>,
 ): Promise<void> {
   const { applicationId } = await ctx.get(sql<{ applicationId: string }>`
     select application_id from judging.seat s where ${belongsToOffice('s', office)} and id = ${seatId} and account_id = ${ctx.account.id}`)
@@ -116,6 +148,7 @@ export async function putVerdict(
   if (own?.verdict === verdict && own.opinion === opinion) return
   if (own === undefined || own.verdict === 'ASIDE') throw new DomainError('NOT_FOUND')
   assertUndecided(application)
+  await assertUnchanged(ctx, { key: `verdict ${seatId}`, version, read: async () => ({ verdict: own.verdict, opinion: own.opinion }) })
   if (verdict !== 'ASIDE' && opinion.trim() === '') throw validationError('INVALID', 'body.opinion', '请填写理由。', 'Enter a reason.')
   const isStaff = isContributorSql({ accounts: await listPostHolders(ctx, office.id, innerRoles, { includeSuspended: true }) })
   if (verdict !== 'ASIDE' && (await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${isStaff}`)))

@@ -31,6 +31,9 @@ import { SplitView } from '../../ui/list/SplitView.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { type SelectedAssessment, WithAssessment } from './WithAssessment.tsx'
+import { useFormValues } from '../../../shared/questions.ts'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
+import { useDraft } from '../../ui/field/draft.ts'
 
 type AppraisalData = z.output<typeof Appraisal>
 type Report = AppraisalData['reports'][number]
@@ -57,20 +60,25 @@ function AppraisalLoader({ params }: Pick<Props, 'params'>) {
 
 function PlanForm({ params, held, onDone }: Pick<Props, 'params'> & { held?: AppraisalData; onDone?: () => void }) {
   const t = useT()
-  const [focus, setFocus] = useState(held?.focus ?? '')
-  const [meetsOn, setMeetsOn] = useState(held?.meetsOn ?? null)
-  const [voters, setVoters] = useState<Person[]>(held?.voters ?? [])
-  const [version] = useState(held?.version)
+  const language = useLanguage()
+  const edit = useFormValues({
+    focus: held?.focus ?? '',
+    meetsOn: held?.meetsOn ?? null,
+    voters: (held?.voters ?? []).map(({ id, name }): Person => ({ id, name })),
+    version: held?.version,
+  })
+  const { focus, meetsOn, voters, version } = edit.value
+  const setVoters = (next: Person[]) => edit.change({ voters: next })
   const { run, busy, problem } = useAction(putAppraisal)
   const body = { focus, meetsOn: meetsOn ?? '', voterIds: voters.map(({ id }) => id), version }
   return (
     <section className="card stack appraisal-plan">
       <p className="quiet">{t('appraisal.about')}</p>
       <Field label={t('appraisal.meetsOn')} error={problem?.of('body.meetsOn')}>
-        <DayField value={meetsOn} onDay={setMeetsOn} />
+        <DayField value={meetsOn} onDay={(day) => edit.change({ meetsOn: day })} />
       </Field>
       <Field label={t('appraisal.focus')} error={problem?.of('body.focus')}>
-        <LongText value={focus} onText={setFocus} maxLength={500} />
+        <LongText value={focus} onText={(text) => edit.change({ focus: text })} maxLength={500} />
       </Field>
       <Field label={t('appraisal.voters')} hint={t('appraisal.votersHint')}>
         <PersonField
@@ -91,7 +99,17 @@ function PlanForm({ params, held, onDone }: Pick<Props, 'params'> & { held?: App
           </Button>
         ))}
       </div>
-      <FormError problem={problem} except={['body.meetsOn', 'body.focus']} />
+      <EditConflict
+        edit={edit}
+        problem={problem}
+        labels={{
+          meetsOn: { label: t('appraisal.meetsOn'), format: (day) => (day === null ? '' : formatDate(day, language)) },
+          focus: t('appraisal.focus'),
+          voters: t('appraisal.voters'),
+        }}
+      >
+        <FormError problem={problem} except={['body.meetsOn', 'body.focus']} />
+      </EditConflict>
       <div className="buttons">
         <Button type="primary" loading={busy} onClick={() => void run({ params, body }).then(onDone, () => {})}>
           {t(held ? 'appraisal.save' : 'appraisal.call')}
@@ -242,10 +260,14 @@ function NextStageButton({ params, held: { state }, paper, children }: Props & {
 
 function ReportDetail({ params, held: { state }, report }: Props & { report: Report }) {
   const t = useT()
-  const [changed, setChanged] = useState<Partial<Pick<Report, 'remark' | 'comment' | 'band' | 'version'>>>()
+  const draft = useDraft(`appraisal.${params.assessmentId}.${report.memberId}.${state}`, {
+    remark: report.remark,
+    comment: report.comment,
+    band: report.band,
+    version: report.version,
+  })
   const { run, busy, problem } = useAction(putComment)
-  const { remark, comment, band, version } = { ...report, ...changed }
-  const change = (part: typeof changed) => setChanged({ version, ...changed, ...part })
+  const { remark, comment, band, version } = draft.value
   const name = state === 'BEFORE' ? 'remark' : 'comment'
   const save = () => run({ params: { ...params, secretaryId: report.memberId }, body: { remark, comment, band, version } })
   return (
@@ -258,7 +280,7 @@ function ReportDetail({ params, held: { state }, report }: Props & { report: Rep
       ) : (
         <>
           <Field label={t(`appraisal.${name}`)} error={problem?.of(`body.${name}`)}>
-            <LongText value={name === 'remark' ? remark : comment} lines={4} onText={(text) => change({ [name]: text })} />
+            <LongText value={name === 'remark' ? remark : comment} lines={4} onText={(text) => draft.change({ [name]: text })} />
           </Field>
           {state === 'AFTER' && (
             <Field label={t('appraisal.band')}>
@@ -267,19 +289,29 @@ function ReportDetail({ params, held: { state }, report }: Props & { report: Rep
                 none="—"
                 options={bands}
                 nameOf={(each) => t(bands.words[each])}
-                onChoose={(each) => change({ band: each ?? null })}
+                onChoose={(each) => draft.change({ band: each ?? null })}
               />
             </Field>
           )}
-          <FormError problem={problem} except={[`body.${name}`]} />
+          <EditConflict
+            edit={draft}
+            problem={problem}
+            labels={{
+              remark: t('appraisal.remark'),
+              comment: t('appraisal.comment'),
+              band: { label: t('appraisal.band'), format: (each) => (each === null ? '' : t(bands.words[each])) },
+            }}
+          >
+            <FormError problem={problem} except={[`body.${name}`]} />
+          </EditConflict>
           <div className="buttons">
             <Button
               type="primary"
               loading={busy}
-              disabled={!changed}
+              disabled={!draft.changed}
               onClick={() =>
                 void save().then(
-                  () => setChanged(undefined),
+                  () => draft.clear(),
                   () => {},
                 )
               }

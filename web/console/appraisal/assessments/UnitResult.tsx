@@ -78,21 +78,32 @@ function FindingForm({ params, indicator, result }: { params: Params; indicator:
   const name = t(schemeText(indicator.name))
   const last = result.findings.findLast((each) => each.code === code)
   const [findingId, setFindingId] = useState<string>()
-  const draft = useDraft(`finding.${params.sessionId}.${code}`, { value: last?.value ?? 0, holds: !last?.value, reason: '' })
+  const draft = useDraft(`finding.${params.sessionId}.${code}`, {
+    value: kind === 'VETO' ? 0 : (last?.value ?? 0),
+    holds: kind === 'VETO' && Boolean(last?.value),
+    reason: '',
+    lastReason: last && `${last.reason} · ${last.byName}`,
+    version: last?.version ?? 0,
+  })
   const action = useAction(putFinding)
   const found = !last?.value
     ? t('results.none')
     : kind === 'VETO'
       ? t('results.vetoed')
       : `${kind === 'BONUS' ? '+' : '−'}${formatPoints(last.value)}`
+  function open() {
+    // A veto is opened in order to reverse it.
+    if (kind === 'VETO' && !draft.changed) draft.change({ holds: !draft.saved.holds })
+    setFindingId(newId())
+  }
   if (findingId === undefined)
     return (
       <div className="apart">
         <p>
-          {name} <span className="tag">{found}</span> <span className="quiet">{last && `${last.reason} · ${last.byName}`}</span>
+          {name} <span className="tag">{found}</span> <span className="quiet">{draft.saved.lastReason}</span>
         </p>
         {last?.byAppeal !== true && (
-          <Button size="small" aria-label={`${t('results.find')} ${name}`} onClick={() => setFindingId(newId())}>
+          <Button size="small" aria-label={`${t('results.find')} ${name}`} onClick={open}>
             {t('results.find')}
           </Button>
         )}
@@ -111,10 +122,11 @@ function FindingForm({ params, indicator, result }: { params: Params; indicator:
           value: kind !== 'VETO' && { type: 'own', label: t('results.howMany', { name, most: formatPoints(weight) }), field },
           reason: { type: 'text', label: t('results.reason'), longest: 500, lines: 2, wide: true },
         }}
+        conflictLabels={{ value: { label: name, format: (value) => formatPoints(value) }, lastReason: t('results.reason') }}
         action={action}
         submitLabel={t('results.keepFinding')}
-        onSend={({ value, holds, reason }) =>
-          action.run({ params: { ...params, findingId }, body: { code, value: kind === 'VETO' ? Number(holds) : value, reason } })
+        onSend={({ value, holds, reason, version }) =>
+          action.run({ params: { ...params, findingId }, body: { code, value: kind === 'VETO' ? Number(holds) : value, reason, version } })
         }
         onDone={leave}
         onLeave={leave}

@@ -1,7 +1,6 @@
 import { Button } from 'antd'
 import type { ReactElement } from 'react'
-import { exhibitKinds, getHall, type Hall, putHall } from '#contract/education/exhibition'
-import { call } from '../../../shared/client.ts'
+import { exhibitKinds, type Hall, putHall } from '#contract/education/exhibition'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
@@ -68,7 +67,7 @@ export function HallForm({ params, hall, onDone, onLeave }: HallFormProps): Reac
           },
         })
       }
-      readAgain={async () => toFormValues(await call(getHall, { params: { hallId: params.hallId }, query: { draft: 'true' } }))}
+      conflictLabels={{ exhibits: t('curation.exhibits') }}
       onDone={onDone}
       onLeave={onLeave}
       submitLabel={t('curation.submit')}

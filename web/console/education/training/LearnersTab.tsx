@@ -24,7 +24,7 @@ import { AddLearners } from './AddLearners.tsx'
 import { useBatch, useSelection } from './batch.tsx'
 import type { ClassTabProps } from './classProps.ts'
 import { PaperButtons } from './PaperButtons.tsx'
-import { QuotaFields, toQuotas } from './QuotaFields.tsx'
+import { QuotaFields, toQuotas, formatQuotas } from './QuotaFields.tsx'
 
 export function LearnersTab({ params, detail, heading }: ClassTabProps): ReactElement {
   const t = useT()
@@ -152,6 +152,7 @@ function SettingsForm({ params, detail, onClose }: Omit<ClassTabProps, 'heading'
     <Form
       draft={draft}
       fields={{ minAttendancePercent: { type: 'count', label: t('classes.settings.attendance'), most: 100, wide: true } }}
+      conflictLabels={{ quotas: { label: t('classes.settings.quotas'), format: formatQuotas } }}
       action={saving}
       onSend={(values) => saving.run({ params, body: { ...values, quotas: toQuotas(values.quotas) } })}
       onDone={onClose}

@@ -15,6 +15,9 @@ type Quotas = PlanItem['quotas']
 export const toQuotas = (quotas: Quotas): { organisationId: string; places: number }[] =>
   quotas.map(({ organisationId, places }) => ({ organisationId, places }))
 
+export const formatQuotas = (quotas: Quotas): string =>
+  quotas.map(({ organisationName, places }) => `${organisationName} ${places}`).join('\n')
+
 /** Edits the places per unit. */
 export function QuotaFields({ quotas, onChange }: { quotas: Quotas; onChange: (quotas: Quotas) => void }): ReactElement {
   const t = useT()

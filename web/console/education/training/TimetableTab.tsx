@@ -1,7 +1,7 @@
 import { Button } from 'antd'
 import type { ReactElement } from 'react'
 import { deleteLesson, enterLessonRoom, getTimetable, type Lesson, lessonModes, putLesson } from '#contract/education/timetable'
-import { momentAt } from '../../../shared/dates.ts'
+import { momentAt, formatDateTime } from '../../../shared/dates.ts'
 import { formatPeriod } from '../../../shared/education/training/lessons.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
@@ -59,6 +59,7 @@ interface LessonFormProps {
 
 function LessonForm({ params, stored, firstDay, onClose }: LessonFormProps): ReactElement {
   const t = useT()
+  const language = useLanguage()
   const [saving, deleting, entering] = [useAction(putLesson), useAction(deleteLesson), useAction(enterLessonRoom)]
   const courses = useCourseOptions(params.organisationId)
   const draft = useDraft(`lesson.${params.lessonId}`, {
@@ -112,6 +113,12 @@ function LessonForm({ params, stored, firstDay, onClose }: LessonFormProps): Rea
           wide: true,
           ...optionsFrom(courses.map(({ value, label }) => [value, label])),
         },
+      }}
+      conflictLabels={{
+        startsAt: { label: t('classes.lessons.startsAt'), format: (moment) => formatDateTime(moment, language) },
+        endsAt: { label: t('classes.lessons.endsAt'), format: (moment) => formatDateTime(moment, language) },
+        teacher: t('classes.lessons.teacher'),
+        room: t('classes.lessons.room'),
       }}
       action={saving}
       onSend={({ teacher, room, packId, ...values }) =>

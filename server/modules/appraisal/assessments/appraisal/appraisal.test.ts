@@ -10,6 +10,7 @@ import { insert, sql } from '#platform'
 import { voteOnSecretaries } from '../../../../test/drivers/appraisal.ts'
 import { insertTestAssessment, listVisibleTables } from '../../../../test/drivers/assessment.ts'
 import { recordDeath } from '../../../../test/drivers/departures.ts'
+import { expectNoLostUpdate } from '../../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let office: Person
@@ -117,6 +118,16 @@ test('before the meeting: a secretary cannot choose voters from any account, and
   await setState('CLOSED')
   expect(await office.ask(contract.moveAppraisal, { params, body: { to: 'DURING' } })).toMatchObject({ body: { code: 'WRONG_STATE' } })
   await setState('PUBLISHED')
+})
+
+test('a report is not saved over a newer one from another device', async () => {
+  const [one = office] = secretaries
+  const save = (words: string, version?: number) => one.ask(contract.putMyWords, { params: myAppraisalParams, body: { words, version } })
+  await expectNoLostUpdate({
+    readVersion: async () => (await one.call(contract.getMyAppraisal, { params: myAppraisalParams })).wordsVersion,
+    save: (which, version) => save(`第${which}稿`, version),
+  })
+  await save('问题：党课少。')
 })
 
 test('during the meeting: each voter votes once, four ballots are too few to count, and only totals of five or more are stored', async () => {

@@ -1,7 +1,18 @@
 /** Routes of the secretaries' appraisal (述职评议), for the assessing office, the secretaries and the voters. */
 import type { z } from 'zod'
 import * as contract from '#contract/appraisal/appraisals'
-import { type Context, DomainError, handle, type RouteHandler, handleInSteps, type Node, type Services, sql } from '#platform'
+import {
+  type Context,
+  DomainError,
+  handle,
+  type RouteHandler,
+  handleInSteps,
+  type Node,
+  type Services,
+  sql,
+  assertUnchanged,
+  versionOf,
+} from '#platform'
 import { Boxes } from '#modules/party-life/reviews'
 import {
   ballotBoxOf,
@@ -60,6 +71,7 @@ export function appraisalRoutes(services: Services): RouteHandler[] {
       meetsOn,
       organisationName: assessment.organisationName,
       report: report === undefined ? null : state === 'TOLD' ? report : hideAppraisalResult(report),
+      wordsVersion: versionOf(report?.words),
       heard: canVote ? reports.map(({ memberId, name, unitName, facts, words }) => ({ memberId, name, unitName, facts, words })) : [],
       ballot: voter?.boxId ? 'CAST' : canVote ? 'OPEN' : 'NONE',
     }
@@ -79,11 +91,13 @@ export function appraisalRoutes(services: Services): RouteHandler[] {
       runStep(ctx, node, params.assessmentId, (it) => advanceAppraisal(ctx, boxes, node, it, body)),
     ),
     handle(contract.getMyAppraisal, (ctx, { params }) => loadMyAppraisal(ctx, params)),
-    handle(contract.putMyWords, async (ctx, { params, body: { words } }) => {
+    handle(contract.putMyWords, async (ctx, { params, body: { words, version } }) => {
       const { office, assessment, stored, isMine, report } = await loadForParticipant(ctx, params)
       if (report === undefined) throw new DomainError('NOT_FOUND')
       if (words !== report.words) {
         assertAppraisalState(stored.state, ['BEFORE'], '修改述职报告', 'edit a report')
+        const read = async () => (await ctx.get(sql<{ words: string }>`select words from assessments.secretary where ${isMine}`)).words
+        await assertUnchanged(ctx, { key: `report ${assessment.id} ${report.memberId}`, version, read, next: words })
         await ctx.query(sql`update assessments.secretary set words = ${words} where ${isMine}`)
         ctx.happened('assessments.appraisal.written', office, assessment.id, { person: null })
       }

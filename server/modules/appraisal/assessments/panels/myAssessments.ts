@@ -4,7 +4,7 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
 import { holds, type Permission } from '#contract/roles'
 import type { CalendarEntry } from '#modules/portal/papers'
-import { domainError, type Context, DomainError, type Post, sql, notifyAll, update } from '#platform'
+import { domainError, type Context, DomainError, type Post, sql, notifyAll, update, versionOf } from '#platform'
 import { type Assessment, assessmentOf, getAssessment, isVoid } from '../read.ts'
 import { listDraws, serializeDraw } from './draw.ts'
 import { findPlan } from './plan.ts'
@@ -75,7 +75,13 @@ export async function listMyAssessments(ctx: Context): Promise<MyAssessments> {
       ])
       const appointments = sortedAppointments(units.filter((unit) => hasActiveSeat(unit, ctx.account.id)))
       for (const { postId: _post, ...expert } of pool.filter(({ accountId }) => accountId === ctx.account.id))
-        found.push({ ...summary, expert, appointments, units: units.map(({ unitId, unitName }) => ({ unitId, name: unitName })) })
+        found.push({
+          ...summary,
+          expert,
+          awayVersion: versionOf(expert.away),
+          appointments,
+          units: units.map(({ unitId, unitName }) => ({ unitId, name: unitName })),
+        })
     }
     return found
   })

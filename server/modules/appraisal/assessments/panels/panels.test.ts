@@ -31,6 +31,7 @@ import {
 import { runJobToEnd } from '../../../../test/harness/passTime.ts'
 import { readPdf } from '../../../../test/readers/pdf.ts'
 import { getSession, listValidScores } from '../read.ts'
+import { expectNoLostUpdate } from '../../../../test/drivers/versions.ts'
 
 const county = '530102'
 const unitNames = ['东局', '南局', '西局', '北局']
@@ -201,6 +202,46 @@ test('an impossible schedule returns suggestions; a manual move reports clashes,
   expect((await move(at('14:00'))).clashes).toEqual([])
   expect([await taskKindsOf(office), await taskKindsOf(person('东局'))]).toEqual([['announce'], []])
   expect((await person('东局').call(contract.listMyAssessing)).appointments).toEqual([])
+})
+
+/** Returns one of two periods that clash with no session. */
+const awayLater = (which: 0 | 1) => [
+  { from: `${addDays(day, 30 + which)}T08:00:00+08:00`, until: `${addDays(day, 30 + which)}T09:00:00+08:00` },
+]
+
+test('unavailable times are not saved over a newer list', async () => {
+  const expert = async () => required((await panels()).experts.find(({ name }) => name === '李四'))
+  const { accountId } = await expert()
+  await expectNoLostUpdate({
+    readVersion: async () => (await expert()).version,
+    save: (which, version) =>
+      office.ask(contract.putExpert, { params: { ...params, accountId }, body: { away: awayLater(which), version } }),
+  })
+  await office.call(contract.putExpert, { params: { ...params, accountId }, body: { away: [] } })
+  await expectNoLostUpdate({
+    readVersion: async () => (await person('李四').call(contract.listMyAssessing)).invitations[0]?.awayVersion,
+    save: (which, version) =>
+      person('李四').ask(contract.answerAsExpert, {
+        params: { assessmentId: params.assessmentId },
+        body: { away: awayLater(which), version },
+      }),
+  })
+  const { unitId } = await unit('南局')
+  await expectNoLostUpdate({
+    readVersion: async () => (await unit('南局')).awayVersion,
+    save: (which, version) =>
+      office.ask(contract.putUnitAway, { params: { ...params, unitId }, body: { away: awayLater(which), version } }),
+  })
+  await office.call(contract.putUnitAway, { params: { ...params, unitId }, body: { away: [] } })
+})
+
+test('schedule settings are not saved over newer ones', async () => {
+  await expectNoLostUpdate({
+    readVersion: async () => (await panels()).scheduleVersion,
+    save: (which, version) =>
+      office.ask(contract.putSchedule, { params, body: { frame, former: [{ how: '实地考核', days: which + 1, experts: 9 }], version } }),
+  })
+  await solve()
 })
 
 test('the announcement notifies each participant once and publishes draws that a unit can reproduce', async () => {

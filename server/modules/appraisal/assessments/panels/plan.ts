@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
-import { domainError, type Context, DomainError, put, sql, update, validationError } from '#platform'
+import { domainError, type Context, DomainError, put, sql, update, validationError, assertUnchanged } from '#platform'
 import { findScheduleClashes, formatDay, dayOf, type ScheduledSession, buildScheduleContext, solveSchedule, isWorkingDay } from '#rules'
 import { type Assessment, officeOf } from '../read.ts'
 import { type Expert, assertAssessmentOpen, matchesAssessment, listPoolExperts } from './pool.ts'
@@ -32,6 +32,9 @@ export async function loadScheduleState(ctx: Context, assessment: Assessment, re
   const [units, pool, plan] = await Promise.all([read(ctx, assessment), listPoolExperts(ctx, assessment), findPlan(ctx, assessment)])
   return { assessment, units, pool, plan }
 }
+
+/** Returns the values that the schedule's version covers. */
+export const scheduleSettingsOf = ({ plan }: ScheduleState) => plan && { frame: plan.frame, former: plan.former }
 
 const hasBegun = ({ state }: UnitSession) => state !== 'WAITING'
 
@@ -94,7 +97,7 @@ function assertValidConstraints(ctx: Context, { assessment, units, plan }: Sched
 export async function planSchedule(
   ctx: Context,
   assessment: Assessment,
-  { frame, former }: BodyOf<typeof contract.putSchedule>,
+  { frame, former, version }: BodyOf<typeof contract.putSchedule>,
 ): Promise<ReturnsOf<typeof contract.putSchedule>> {
   assertAssessmentOpen(assessment)
   const schedule = await loadScheduleState(ctx, assessment, lockUnitSessions)
@@ -102,6 +105,12 @@ export async function planSchedule(
   if (units.length === 0 || units.some(({ panel }) => panel === null))
     throw domainError('WRONG_STATE', '部分单位未分配专家组，请先抽签。', 'Some units have no panel. Draw panels first.')
   assertValidConstraints(ctx, schedule, frame)
+  await assertUnchanged(ctx, {
+    key: `schedule ${assessment.id}`,
+    version,
+    read: async () => scheduleSettingsOf(schedule),
+    next: { frame, former },
+  })
   const now = ctx.now.getTime()
   const begun = units.filter(hasBegun).flatMap(announcedSlot)
   const clashing = findOpenClashes(schedule).flatMap(({ unitIds }) => unitIds)
@@ -167,11 +176,12 @@ export async function setUnitUnavailability(
   ctx: Context,
   assessment: Assessment,
   unitId: string,
-  away: UnitSession['away'],
+  { away, version }: BodyOf<typeof contract.putUnitAway>,
 ): Promise<void> {
   const unit = (await lockUnitSessions(ctx, assessment)).find((each) => each.unitId === unitId)
   if (unit === undefined) throw new DomainError('NOT_FOUND')
   assertAssessmentOpen(assessment)
+  await assertUnchanged(ctx, { key: `unit away ${unit.id}`, version, read: async () => unit.away, next: away })
   await ctx.query(update('assessments.session', { county: unit.county, id: unit.id }, { away }))
   ctx.happened('assessments.schedule.planned', officeOf(assessment), assessment.id, { person: null })
 }

@@ -17,6 +17,7 @@ import {
   sql,
   notifyAll,
   update,
+  assertUnchanged,
 } from '#platform'
 import { drawReplacement } from '#rules'
 import { removeFromRoom } from '#modules/core/rooms'
@@ -272,10 +273,20 @@ export async function recordExpertReply(
   services: Services,
   assessment: Assessment,
   accountId: string,
-  { takesPart, away, fields }: BodyOf<typeof contract.putExpert>,
+  { takesPart, away, fields, version }: BodyOf<typeof contract.putExpert>,
+  by: 'office' | 'expert',
 ): Promise<LocalizedText[]> {
   const expert = await getPoolExpert(ctx, assessment, accountId)
   const { county, id: assessmentId } = assessment
+  // Only the office edits the fields of expertise, so the expert's version does not cover them.
+  const versioned = (lists: Pick<typeof expert, 'away' | 'fields'>) =>
+    by === 'office' ? { away: lists.away, fields: lists.fields } : lists.away
+  await assertUnchanged(ctx, {
+    key: `expert ${assessmentId} ${accountId}`,
+    version,
+    read: async () => versioned(expert),
+    next: versioned({ away: away ?? expert.away, fields: fields ?? expert.fields }),
+  })
   const state = takesPart === undefined ? expert.state : takesPart ? 'ACCEPTED' : 'LEFT'
   await ctx.query(update('assessments.expert', { county, assessmentId, accountId }, { state, away, fields }))
   ctx.happened('assessments.expert.answered', officeOf(assessment), assessmentId, { person: null })

@@ -1,7 +1,7 @@
 import type { ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/appraisal/panels'
 import { fileName, handlePaper } from '#modules/portal/papers'
-import { type Context, done, handle, type RouteHandler, type Node, type Services } from '#platform'
+import { type Context, done, handle, type RouteHandler, type Node, type Services, versionOf } from '#platform'
 import { type Assessment, getAssessment } from '../read.ts'
 import { announceSessions } from './announce.ts'
 import { callParticipant, loadDesk } from './desk.ts'
@@ -17,6 +17,7 @@ import {
   sessionSlots,
   planSchedule,
   loadScheduleState,
+  scheduleSettingsOf,
 } from './plan.ts'
 import { inviteToPool, listRegisteredExperts } from './pool.ts'
 import { recordExpertReply, declareConflict, fillSeats, listVacancies } from './recusal.ts'
@@ -34,16 +35,21 @@ async function loadPanelsView(ctx: Context, assessment: Assessment): Promise<Ret
   ])
   const placed = new Map(sessionSlots(schedule).map(({ unitId, room, start }) => [unitId, { room, start: new Date(start).toISOString() }]))
   return {
-    experts: schedule.pool.map(({ postId: _post, ...expert }) => expert),
+    experts: schedule.pool.map(({ postId: _post, ...expert }) => ({
+      ...expert,
+      version: versionOf({ away: expert.away, fields: expert.fields }),
+    })),
     units: schedule.units.map((unit) => {
       const { id: sessionId, unitId, unitName: name, state, panel, seats, away, isConfirmed: confirmed } = unit
       const [announced = null] = appointmentOf(unit).map(({ room, start }) => ({ room, start }))
-      return { unitId, sessionId, name, state, panel, seats, away, planned: placed.get(unitId) ?? null, announced, confirmed }
+      const planned = placed.get(unitId) ?? null
+      return { unitId, sessionId, name, state, panel, seats, away, awayVersion: versionOf(away), planned, announced, confirmed }
     }),
     draws: draws.map(serializeDraw),
     seats: draws[0]?.asked.seats ?? [],
     replacements: vacancies.map(({ sessionId: _session, ...vacancy }) => vacancy),
     frame: schedule.plan?.frame ?? null,
+    scheduleVersion: versionOf(scheduleSettingsOf(schedule)),
     county: assessment.county,
     clashes: findOpenClashes(schedule),
     hours: calculateExpertHours(schedule, ctx.now),
@@ -58,7 +64,7 @@ export const panelRoutes = (services: Services): RouteHandler[] => [
   handle(contract.listExpertEntries, async (ctx, call) => ({ items: await listRegisteredExperts(ctx, await loadAssessment(ctx, call)) })),
   handle(contract.inviteExperts, async (ctx, call) => done(inviteToPool(ctx, services, await lockAssessment(ctx, call), call.body))),
   handle(contract.putExpert, async (ctx, call) => ({
-    sentences: await recordExpertReply(ctx, services, await lockAssessment(ctx, call), call.params.accountId, call.body),
+    sentences: await recordExpertReply(ctx, services, await lockAssessment(ctx, call), call.params.accountId, call.body, 'office'),
   })),
   handle(contract.putConflict, async (ctx, call) => ({
     sentences: await declareConflict(ctx, services, await lockAssessment(ctx, call), call.params.accountId, call.params.unitId, call.body),
@@ -70,7 +76,7 @@ export const panelRoutes = (services: Services): RouteHandler[] => [
     solverLimits,
   ),
   handle(contract.putUnitAway, async (ctx, call) =>
-    done(setUnitUnavailability(ctx, await lockAssessment(ctx, call), call.params.unitId, call.body.away)),
+    done(setUnitUnavailability(ctx, await lockAssessment(ctx, call), call.params.unitId, call.body)),
   ),
   handle(contract.putSchedule, async (ctx, call) => planSchedule(ctx, await lockAssessment(ctx, call), call.body), solverLimits),
   handle(contract.moveSessions, async (ctx, call) => rescheduleSessions(ctx, await lockAssessment(ctx, call), call.body)),
@@ -87,7 +93,9 @@ export const panelRoutes = (services: Services): RouteHandler[] => [
   handle(contract.listMyAssessing, listMyAssessments),
   handle(contract.answerAsExpert, (ctx, { params, body }) =>
     done(
-      asExpert(ctx, params.assessmentId, (postCtx, assessment) => recordExpertReply(postCtx, services, assessment, ctx.account.id, body)),
+      asExpert(ctx, params.assessmentId, (postCtx, assessment) =>
+        recordExpertReply(postCtx, services, assessment, ctx.account.id, body, 'expert'),
+      ),
     ),
   ),
   handle(contract.declareMyConflict, (ctx, { params, body }) =>

@@ -56,7 +56,10 @@ export const resultRoutes = (services: Services): RouteHandler[] => [
   handle(contract.getResult, async (ctx, { node, params }) => {
     const sitting = await getSession(ctx, node, params.sessionId)
     const status = await getResultStatus(ctx, sitting)
-    const findings = (await listSessionFindings(ctx, sitting.session)).map(({ accountId: _accountId, ...finding }) => finding)
+    const findings = (await listSessionFindings(ctx, sitting.session)).map(({ accountId: _accountId, ...finding }, index, all) => ({
+      ...finding,
+      version: all.slice(0, index + 1).filter(({ code }) => code === finding.code).length,
+    }))
     return {
       ...(await serializeResult(ctx, sitting, status)),
       draft: await buildFeedbackDraft(ctx, sitting, status),

@@ -3,24 +3,25 @@ import { isDeepStrictEqual } from 'node:util'
 import type * as contract from '#contract/education/exams'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { getRevisions, listLatestVersions } from '#modules/party-life/questionbank'
-import { type Context, domainError, DomainError, sql, validationError } from '#platform'
+import { type Context, domainError, DomainError, sql, validationError, assertUnchanged, versionOf } from '#platform'
 import type { OwnClass } from '../classes/read.ts'
 import { mergeResponses, saveAttempt, selectAttempts, toAttempt, toAttemptRow } from './grading.ts'
 
-export async function listAttempts(ctx: Context, own: OwnClass, memberId: string | null): Promise<{ items: contract.Attempt[] }> {
+export async function listAttempts(ctx: Context, own: OwnClass, memberId: string | null): Promise<ReturnsOf<typeof contract.listAttempts>> {
   const attempts = await ctx.query(
     selectAttempts(sql`class_id = ${own.id} and a.member_id = ${memberId} and a.submitted_at is not null order by a.number desc`),
   )
   ctx.audit({ operation: 'training.listAttempts', county: own.node.county, subjectId: memberId, rows: attempts.length })
-  return { items: await Promise.all(attempts.map((attempt) => toAttempt(ctx, attempt, true))) }
+  const items = attempts.map(async (attempt) => ({ ...(await toAttempt(ctx, attempt, true)), version: versionOf(attempt.manualMarks) }))
+  return { items: await Promise.all(items) }
 }
 
-/** @throws DomainError NOT_FOUND, WRONG_STATE before it is handed in, SAME_PERSON for the caller's own, INVALID */
+/** @throws DomainError NOT_FOUND, WRONG_STATE before it is handed in, SAME_PERSON for the caller's own, INVALID, STALE_VERSION */
 export async function markAttempt(
   ctx: Context,
   own: OwnClass,
   id: string,
-  { marks, acceptsLateAnswers }: BodyOf<typeof contract.markAttempt>,
+  { marks, acceptsLateAnswers, version }: BodyOf<typeof contract.markAttempt>,
 ): Promise<contract.AttemptRow> {
   const attempt = await ctx.get(selectAttempts(sql`a.id = ${id} and class_id = ${own.id} for update of a`))
   if (attempt.submittedAt === null) throw domainError('WRONG_STATE', '该学员尚未交卷。', 'This attempt is not handed in yet.')
@@ -44,6 +45,7 @@ export async function markAttempt(
     if (earned > question.marks) throw refuse(`满分${question.marks}分，请重新给分。`, `has at most ${question.marks} marks.`)
     manualMarks[index] = earned
   }
+  await assertUnchanged(ctx, { key: `marks ${id}`, version, read: async () => attempt.manualMarks, next: manualMarks })
   const lateResponses = acceptsLateAnswers === undefined ? attempt.lateResponses : []
   const saved = await saveAttempt(
     ctx,

@@ -18,6 +18,7 @@ import { commitPreview, importFile, previewFile, readImport, undoFile, uploadReq
 import { readPdf } from '../../../../test/readers/pdf.ts'
 import { editorElements, editorFile, positionRows, readWord, rosterRows } from '../../../../test/fixtures/personnel.ts'
 import { readElements } from '../form/lrmx.ts'
+import { expectNoLostUpdate } from '../../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let office: Node
@@ -188,6 +189,40 @@ test('searches are saved by name, people are compared, and the office sets the o
     '马丽娟 43 云南大学经济学专业',
   ])
   expect((await head.call(listFileLooks, { params, query: { q: '邓志强' } })).items).not.toEqual([])
+})
+
+test('a saved search is not replaced if a colleague has changed it', async () => {
+  const save = (ageMax: number, version?: number) =>
+    officer.ask(roster.putSavedSearch, {
+      params: { ...params, searchId: randomUUID() },
+      body: { name: '后备', criteria: { ageMax }, columns: [], version },
+    })
+  await save(30)
+  await expectNoLostUpdate({
+    readVersion: async () => (await head.call(roster.listSavedSearches, { params })).items[0]?.version,
+    save: (which, version) => save(35 + which, version),
+  })
+})
+
+test.each(['units', 'positions', 'people'] as const)('the order of %s is not saved over a newer one', async (of) => {
+  const { positionId } = (await officer.call(roster.searchCadres, { params, query: { purpose, q: '邓志强' } })).items[0] ?? {}
+  async function readList() {
+    const { units, positions, orderVersions } = await officer.call(listUnits, { params })
+    const unitId = positions.find(({ id }) => id === positionId)?.unitId ?? ''
+    const people = await officer.call(roster.searchCadres, { params, query: { purpose, unitId } })
+    return {
+      units: { rows: units, version: orderVersions?.units },
+      positions: { rows: positions.filter((row) => row.unitId === unitId), version: orderVersions?.positions[unitId] },
+      people: { rows: people.items.filter((row) => row.positionId === positionId), version: people.orderVersions[positionId ?? ''] },
+    }[of]
+  }
+  const ids = (await readList()).rows.map(({ id }) => id)
+  await expectNoLostUpdate({
+    readVersion: async () => (await readList()).version,
+    save: (which, version) =>
+      officer.ask(roster.putRosterOrder, { params, body: { of, ids: which === 0 ? ids.toReversed() : ids, version } }),
+  })
+  await officer.call(roster.putRosterOrder, { params, body: { of, ids } })
 })
 
 test('the roster and the forms are exported, and the exported lists import again without a change', async () => {

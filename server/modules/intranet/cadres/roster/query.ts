@@ -7,6 +7,7 @@ import { type Context, type Node, type RawBuilder, sql, type TableRow, validatio
 import { addYears, dayOf, yearsOld } from '#rules'
 import { formatDottedMonth } from '../form/content.ts'
 import { refreshSummaries } from './summary.ts'
+import { orderVersionsByList } from './orderVersions.ts'
 
 type Condition = RawBuilder<unknown>
 type Summary = TableRow<'cadres.summary'>
@@ -108,7 +109,11 @@ interface RosterQuery {
 }
 
 /** Lists the matching people by unit, position and the office's own order. @throws DomainError INVALID for an empty range of years */
-export async function queryRoster(ctx: Context, office: Node, query: RosterQuery): Promise<{ items: RosterRow[]; total: number }> {
+export async function queryRoster(
+  ctx: Context,
+  office: Node,
+  query: RosterQuery,
+): Promise<{ items: RosterRow[]; total: number; orderVersions: Record<string, number> }> {
   const { criteria, columns, limit, offset = 0, ids, namesOwnAndKin = false } = query
   const today = dayOf(ctx.now)
   await refreshSummaries(ctx, office)
@@ -121,7 +126,9 @@ export async function queryRoster(ctx: Context, office: Node, query: RosterQuery
     ...(namesOwnAndKin ? [] : [sql`not ${isHidden}`]),
   ]
   const place = criteria.unitId === undefined ? sql`1` : sql`array_position(s.unit_ids, ${criteria.unitId}::uuid)`
-  const rows = await ctx.query(sql<Summary & { unit: string | null; positionId: string | null; total: number; isHidden: boolean }>`
+  const rows = await ctx.query(sql<
+    Summary & { unit: string | null; positionId: string | null; sortOrder: number | null; total: number; isHidden: boolean }
+  >`
     with found as materialized (
       select s.cadre_id, s.unit_ids[${place}] as unit_id, s.position_ids[${place}] as position_id, s.level_index, s.sort_order, s.post_since, s.spelt
       from cadres.summary s where ${sql.join(conditions, sql` and `)}),
@@ -141,5 +148,7 @@ export async function queryRoster(ctx: Context, office: Node, query: RosterQuery
     cells: Object.fromEntries(columns.map((column) => [column, row.isHidden && column !== 'post' ? '' : formatCell(row, column, today)])),
   }))
   const isPastEnd = rows.length === 0 && offset > 0
-  return { items, total: isPastEnd ? (await queryRoster(ctx, office, { ...query, offset: 0, limit: 1 })).total : (rows[0]?.total ?? 0) }
+  const total = isPastEnd ? (await queryRoster(ctx, office, { ...query, offset: 0, limit: 1 })).total : (rows[0]?.total ?? 0)
+  const places = rows.map(({ cadreId, sortOrder, positionId }) => ({ id: cadreId, sortOrder, list: positionId ?? '' }))
+  return { items, total, orderVersions: orderVersionsByList(places) }
 }

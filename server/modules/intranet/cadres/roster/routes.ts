@@ -14,6 +14,8 @@ import {
   type Services,
   sql,
   validationError,
+  assertUnchanged,
+  versionOf,
 } from '#platform'
 import { dayOf } from '#rules'
 import { logCadreListAccess, readCadreFileAudited } from '../auditedRead.ts'
@@ -21,6 +23,7 @@ import { listCadreFacts, markSummariesStale, officeColumns } from '../file.ts'
 import { exportApprovalForm, type FormRenderer, zipApprovalForms } from '../form/approval.ts'
 import { rosterWriters } from './documents.ts'
 import { queryRoster } from './query.ts'
+import { type Place, placesById } from './orderVersions.ts'
 
 const { rosterLimits, defaultRosterColumns } = contract
 const sections: readonly Part[] = ['BASIC', 'CAREER', 'EDUCATION', 'CONDUCT', 'FAMILY']
@@ -65,8 +68,16 @@ async function exportForms(ctx: Context, services: Services, { node, query }: Ca
   return () => zipApprovalForms(renderers)
 }
 
-async function putOrder(ctx: Context, { node, body: { of, ids } }: Call<typeof contract.putRosterOrder>): Promise<void> {
+async function putOrder(ctx: Context, { node, body: { of, ids, version } }: Call<typeof contract.putRosterOrder>): Promise<void> {
   const table = { units: 'cadres.unit', positions: 'cadres.position', people: 'cadres.file' }[of]
+  const stored = sql<Place>`
+    select id, sort_order from ${sql.table(table)} where county = ${node.county} and node_id = ${node.id} and id = any(${ids}::uuid[])`
+  await assertUnchanged(ctx, {
+    key: `roster order ${node.id} ${of}`,
+    version,
+    read: async () => placesById(await ctx.query(stored)),
+    next: placesById(ids.map((id, index) => ({ id, sortOrder: index + 1 }))),
+  })
   const updated = await ctx.query(sql`
     update ${sql.table(table)} t set sort_order = n.place from unnest(${ids}::uuid[]) with ordinality n(id, place)
     where t.county = ${node.county} and t.node_id = ${node.id} and t.id = n.id returning 1`)
@@ -79,9 +90,23 @@ async function putOrder(ctx: Context, { node, body: { of, ids } }: Call<typeof c
   ctx.happened('cadres.order.saved', node, node.id)
 }
 
-async function putSavedSearch(ctx: Context, { node, params, body }: Call<typeof contract.putSavedSearch>): Promise<void> {
+type SavedSearch = Omit<ReturnsOf<typeof contract.listSavedSearches>['items'][number], 'version'>
+
+async function listSavedSearches(ctx: Context, { node }: Call<typeof contract.listSavedSearches>) {
+  const rows = await ctx.query(sql<SavedSearch>`
+    select id, name, criteria, columns, by_name from cadres.saved_search where county = ${node.county} and node_id = ${node.id} order by name`)
+  return { items: rows.map((row) => ({ ...row, version: versionOf([{ name: row.name, criteria: row.criteria, columns: row.columns }]) })) }
+}
+
+async function putSavedSearch(
+  ctx: Context,
+  { node, params, body: { version, ...body } }: Call<typeof contract.putSavedSearch>,
+): Promise<void> {
   const ofOffice = sql`county = ${node.county} and node_id = ${node.id}`
-  await ctx.query(sql`delete from cadres.saved_search where ${ofOffice} and (id = ${params.searchId} or name = ${body.name})`)
+  const isReplaced = sql`${ofOffice} and (id = ${params.searchId} or name = ${body.name})`
+  const read = () => ctx.query(sql<typeof body>`select name, criteria, columns from cadres.saved_search where ${isReplaced}`)
+  await assertUnchanged(ctx, { key: `saved searches ${node.id}`, version, read, next: [body] })
+  await ctx.query(sql`delete from cadres.saved_search where ${isReplaced}`)
   if ((await ctx.query(sql`select from cadres.saved_search where ${ofOffice}`)).length >= maxSavedSearches)
     throw domainError(
       'QUOTA_FULL',
@@ -106,10 +131,7 @@ export const rosterRoutes = (services: Services): RouteHandler[] => [
   handlePaper(contract.getRosterFile, exportRoster),
   handlePaper(contract.getApprovalForms, (ctx, call) => exportForms(ctx, services, call)),
   handle(contract.putRosterOrder, (ctx, call) => done(putOrder(ctx, call))),
-  handle(contract.listSavedSearches, async (ctx, { node }) => ({
-    items: await ctx.query(sql<ReturnsOf<typeof contract.listSavedSearches>['items'][number]>`
-      select id, name, criteria, columns, by_name from cadres.saved_search where county = ${node.county} and node_id = ${node.id} order by name`),
-  })),
+  handle(contract.listSavedSearches, listSavedSearches),
   handle(contract.putSavedSearch, (ctx, call) => done(putSavedSearch(ctx, call))),
   handle(contract.deleteSavedSearch, (ctx, { node, params }) => {
     ctx.happened('cadres.search.saved', node, params.searchId)

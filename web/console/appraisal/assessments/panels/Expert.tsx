@@ -87,7 +87,7 @@ export function InviteExpertsForm({ params, held, onDone }: PanelsProps & { onDo
 
 export function ExpertDetail({ params, held, expert }: PanelsProps & { expert: PanelsData['experts'][number] }) {
   const t = useT()
-  const { accountId, name, about, state, fields, away, conflicts } = expert
+  const { accountId, name, about, state, fields, away, conflicts, version } = expert
   const [updateAction, conflictAction] = [useAction(putExpert), useAction(putConflict)]
   const [messages, setMessages] = useState<{ zh: string; en: string }[]>([])
   const [unitId, setUnitId] = useState<string>()
@@ -99,7 +99,7 @@ export function ExpertDetail({ params, held, expert }: PanelsProps & { expert: P
     setLeaving(false)
   }
   const updateExpert = (body: BodyOf<typeof putExpert>) =>
-    void updateAction.run({ params: { ...params, accountId }, body }).then(onSaved, () => {})
+    void updateAction.run({ params: { ...params, accountId }, body: { ...body, version } }).then(onSaved, () => {})
   const nameOf = (id: string) => held.units.find((unit) => unit.unitId === id)?.name ?? ''
   const seated = held.units
     .filter(({ seats }) => seats.some((seat) => seat.accountId === accountId && !seat.recused))
@@ -123,7 +123,7 @@ export function ExpertDetail({ params, held, expert }: PanelsProps & { expert: P
         label={t('panels.pool.fields')}
         chosen={fields}
         options={useExpertFieldOptions()}
-        onChange={(next) => updateExpert({ fields: next })}
+        onChange={(next) => updateAction.busy || updateExpert({ fields: next })}
       />
       <h3>{t('panels.conflicts.title')}</h3>
       {conflicts.map((each) => (

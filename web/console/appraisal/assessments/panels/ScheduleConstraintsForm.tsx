@@ -16,6 +16,8 @@ import { NumberField } from '../../../ui/field/NumberField.tsx'
 import { TimeField } from '../../../ui/field/TimeField.tsx'
 import { useToday } from '../../../ui/field/today.ts'
 import type { PanelsProps } from './WithPanels.tsx'
+import { useFormValues } from '../../../../shared/questions.ts'
+import { EditConflict } from '../../../../shared/form/EditConflict.tsx'
 
 type Body = BodyOf<typeof putSchedule>
 
@@ -35,20 +37,25 @@ export const formerMethodsOf = ({ hours }: PanelsProps['held']): Body['former'] 
 
 const workingDayFrom = (day: string, county: string): string => (isWorkingDay(day, county) ? day : workingDayFrom(addDays(day, 1), county))
 
-export function ScheduleConstraintsForm({ params, held, onDone }: PanelsProps & { onDone: () => void }) {
+/** @param onSend must keep the form open, even if a colleague has generated the first schedule meanwhile */
+export function ScheduleConstraintsForm({ params, held, onSend, onDone }: PanelsProps & { onSend: () => void; onDone: () => void }) {
   const t = useT()
   const language = useLanguage()
   const today = useToday()
   const { run, busy, problem } = useAction(putSchedule)
-  const [frame, setFrame] = useState<Body['frame']>(
-    held.frame ?? { ...defaultConstraints, days: [workingDayFrom(addDays(today, 7), held.county)] },
-  )
-  const [former, setFormer] = useState(formerMethodsOf(held))
+  const edit = useFormValues({
+    ...(held.frame ?? { ...defaultConstraints, days: [workingDayFrom(addDays(today, 7), held.county)] }),
+    former: formerMethodsOf(held),
+    version: held.scheduleVersion,
+  })
+  const { former, version, ...frame } = edit.value
+  const setFormer = (next: Body['former']) => edit.change({ former: next })
   const [obstacle, setObstacle] = useState<ReturnsOf<typeof putSchedule>['obstacle']>(null)
   const { days, hours } = frame
   function solve(next: Body['frame']) {
-    setFrame(next)
-    run({ params, body: { frame: next, former } }).then(
+    edit.change(next)
+    onSend()
+    run({ params, body: { frame: next, former, version } }).then(
       (found) => (found.obstacle ? setObstacle(found.obstacle) : onDone()),
       () => setObstacle(null),
     )
@@ -68,17 +75,14 @@ export function ScheduleConstraintsForm({ params, held, onDone }: PanelsProps & 
         {days.map((day, n) => (
           // oxlint-disable-next-line react/no-array-index-key -- the field stays while its day changes
           <Field key={n} label={t('panels.frame.day', { n: n + 1 })}>
-            <DayField
-              value={day}
-              onDay={(next) => setFrame({ ...frame, days: days.flatMap((each, at) => (at === n ? (next ?? []) : each)) })}
-            />
+            <DayField value={day} onDay={(next) => edit.change({ days: days.flatMap((each, at) => (at === n ? (next ?? []) : each)) })} />
           </Field>
         ))}
-        <Button onClick={() => setFrame({ ...frame, days: [...days, workingDayFrom(addDays(days.at(-1) ?? today, 1), held.county)] })}>
+        <Button onClick={() => edit.change({ days: [...days, workingDayFrom(addDays(days.at(-1) ?? today, 1), held.county)] })}>
           {t('panels.frame.addDay')}
         </Button>
         {days.length > 1 && (
-          <Button onClick={() => setFrame({ ...frame, days: days.slice(0, -1) })}>
+          <Button onClick={() => edit.change({ days: days.slice(0, -1) })}>
             {t('panels.frame.dropDay', { day: formatMonthDay(days.at(-1) ?? today, language) })}
           </Button>
         )}
@@ -92,7 +96,7 @@ export function ScheduleConstraintsForm({ params, held, onDone }: PanelsProps & 
             >
               <TimeField
                 value={part[end]}
-                onTime={(time) => setFrame({ ...frame, hours: hours.map((each) => (each === part ? { ...part, [end]: time } : each)) })}
+                onTime={(time) => edit.change({ hours: hours.map((each) => (each === part ? { ...part, [end]: time } : each)) })}
               />
             </Field>
           )),
@@ -100,8 +104,8 @@ export function ScheduleConstraintsForm({ params, held, onDone }: PanelsProps & 
       </div>
       <div className="frame-row">
         <Fields
-          value={frame}
-          change={(part) => setFrame({ ...frame, ...part })}
+          value={edit.value}
+          change={edit.change}
           error={() => undefined}
           fields={{
             reading: { type: 'count', label: t('panels.frame.reading'), most: 120 },
@@ -165,7 +169,29 @@ export function ScheduleConstraintsForm({ params, held, onDone }: PanelsProps & 
           </div>
         </div>
       )}
-      <FormError problem={problem} />
+      <EditConflict
+        edit={edit}
+        problem={problem}
+        labels={{
+          days: { label: t('panels.frame.dates'), format: (all) => all.map((day) => formatMonthDay(day, language)).join('\n') },
+          hours: { label: t('panels.frame.hours'), format: (all) => all.map(({ from, until }) => `${from}–${until}`).join('\n') },
+          reading: t('panels.frame.reading'),
+          talk: t('panels.frame.talk'),
+          pause: t('panels.frame.pause'),
+          rooms: t('panels.frame.rooms'),
+          former: {
+            label: t('panels.frame.how'),
+            format: (all) =>
+              all
+                .map(
+                  (each) => `${each.how} · ${t('panels.hours.days', { count: each.days })} · ${t('panels.frame.experts')} ${each.experts}`,
+                )
+                .join('\n'),
+          },
+        }}
+      >
+        <FormError problem={problem} />
+      </EditConflict>
       <div className="buttons">
         <Button type="primary" htmlType="submit" loading={busy}>
           {t('panels.frame.act')}

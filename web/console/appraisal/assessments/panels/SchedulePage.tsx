@@ -53,7 +53,7 @@ function ScheduleContent(props: PanelsProps) {
       </Empty>
     )
   if (frame === null || isEditingConstraints || units.some(({ planned }) => planned === null))
-    return <ScheduleConstraintsForm {...props} onDone={() => setEditingConstraints(false)} />
+    return <ScheduleConstraintsForm {...props} onSend={() => setEditingConstraints(true)} onDone={() => setEditingConstraints(false)} />
   const chosen = units.find(({ unitId }) => unitId === address.get('unit'))
   const choose = (unit: string | undefined) => address.set({ unit })
   const send = (moves: Move[]) => moving.run({ params, body: { moves } })
@@ -101,7 +101,7 @@ function ScheduleActions({ params, held, frame, assessment, onFrame }: Scheduled
       () => {},
     )
   const resolveClashes = () =>
-    solving.run({ params, body: { frame, former: formerMethodsOf(held) } }).then(
+    solving.run({ params, body: { frame, former: formerMethodsOf(held), version: held.scheduleVersion } }).then(
       ({ obstacle }) => toast(t(obstacle?.sentence ?? 'panels.schedule.mended')),
       () => {},
     )
@@ -269,7 +269,7 @@ function UnitDetail({ params, held, unit, onMove }: PanelsProps & { unit: PanelU
             away={away}
             days={held.frame?.days ?? []}
             busy={busy}
-            onAway={(next) => void run({ params: { ...params, unitId }, body: { away: next } }).catch(() => {})}
+            onAway={(next) => void run({ params: { ...params, unitId }, body: { away: next, version: unit.awayVersion } }).catch(() => {})}
           />
           <FormError problem={problem} />
         </>

@@ -4,8 +4,8 @@ import { deleteExam, type Exam, type ExamSection, maxPaperQuestions, putExam } f
 import { listBankQuestions } from '#contract/party-life/questionbank'
 import { questionTypes } from '#contract/party-life/quiz'
 import { addDays } from '#rules'
-import { momentAt } from '../../../../shared/dates.ts'
-import { useT } from '../../../../shared/i18n.ts'
+import { momentAt, formatDateTime } from '../../../../shared/dates.ts'
+import { useT, useLanguage } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { createRowEditor } from '../../../../shared/questions.ts'
 import { QuestionPicker } from '../../../party-life/questionbank/QuestionPicker.tsx'
@@ -42,7 +42,8 @@ export function ExamForm({
   const t = useT()
   const [saving, deleting] = [useAction(putExam), useAction(deleteExam)]
   const today = useToday()
-  const draft = useDraft<Omit<Exam, 'version' | 'isResit'> & { version?: number }>(
+  const language = useLanguage()
+  const draft = useDraft<Omit<Exam, 'version' | 'isResit'> & { version: number | undefined }>(
     `${isResit ? 'resit' : 'exam'}.${detail.id}`,
     (isResit && stored ? proposeResit(stored, today) : stored) ?? {
       title: detail.title,
@@ -53,6 +54,7 @@ export function ExamForm({
       passPercent: 60,
       shufflesOptions: true,
       sections: [newSection],
+      version: undefined,
     },
   )
   const { sections } = draft.value
@@ -64,6 +66,15 @@ export function ExamForm({
       label: t(`classes.exam.${name}`),
       field: <MomentField value={draft.value[name]} onMoment={(value) => draft.change({ [name]: value })} />,
     }) as const
+  const formatSection = ({ type, topic, marks, count, questionIds }: ExamSection) =>
+    [
+      t(questionTypes.words[type]),
+      topic,
+      `${t('classes.exam.count')} ${questionIds.length || count}`,
+      `${t('classes.exam.marks')} ${marks}`,
+    ]
+      .filter(Boolean)
+      .join(' · ')
   return (
     <Form
       draft={draft}
@@ -75,6 +86,11 @@ export function ExamForm({
         maxAttempts: { type: 'count', label: t('classes.exam.maxAttempts'), most: 10 },
         passPercent: !isResit && { type: 'count', label: t('classes.exam.passPercent'), most: 100 },
         shufflesOptions: { type: 'yes/no', label: t('classes.exam.shufflesOptions') },
+      }}
+      conflictLabels={{
+        opensAt: { label: t('classes.exam.opensAt'), format: (value) => formatDateTime(value, language) },
+        closesAt: { label: t('classes.exam.closesAt'), format: (value) => formatDateTime(value, language) },
+        sections: { label: t('classes.exam.sections'), format: (all) => all.map(formatSection).join('\n') },
       }}
       action={saving}
       onSend={(body) => saving.run({ params, body: { ...body, isResit } })}

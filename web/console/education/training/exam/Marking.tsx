@@ -33,23 +33,35 @@ export function Marking({ params, memberId }: Pick<ClassTabProps, 'params'> & { 
   )
 }
 
-function Paper({ params, attempt }: Pick<ClassTabProps, 'params'> & { attempt: Attempt }): ReactElement {
+/** One value per question, by its index, so that two markers' marks for different questions merge. */
+interface MarkingValues {
+  [index: number]: number | null
+  acceptsLateAnswers?: boolean
+  version: number
+}
+
+function Paper({ params, attempt }: Pick<ClassTabProps, 'params'> & { attempt: Attempt & { version: number } }): ReactElement {
   const t = useT()
   const saving = useAction(markAttempt)
-  const draft = useDraft(`marks.${attempt.id}`, {
-    marks: [] as { index: number; earned: number }[],
-    acceptsLateAnswers: undefined as boolean | undefined,
-  })
-  const { marks } = draft.value
   const { number, mark, fullMarks, questions, responses, lateResponses } = attempt
-  const setMark = (index: number, earned: number | null) =>
-    draft.change({ marks: [...marks.filter((each) => each.index !== index), ...(earned === null ? [] : [{ index, earned }])] })
+  const draft = useDraft<MarkingValues>(`marks.${attempt.id}`, {
+    ...Object.fromEntries(questions.map(({ solution }, index) => [index, solution?.earned ?? null])),
+    version: attempt.version,
+  })
+  function save({ acceptsLateAnswers, version, ...values }: MarkingValues) {
+    const marks = questions.flatMap((_question, index) => {
+      const earned = values[index] ?? null
+      return earned === null || earned === (draft.base ?? draft.saved)[index] ? [] : [{ index, earned }]
+    })
+    return saving.run({ params: { ...params, attemptId: attempt.id }, body: { marks, acceptsLateAnswers, version } })
+  }
   return (
     <Form
       draft={draft}
       fields={{}}
       action={saving}
-      onSend={(body) => saving.run({ params: { ...params, attemptId: attempt.id }, body })}
+      conflictLabels={Object.fromEntries(questions.map((_question, index) => [index, t('classes.exam.earned', { number: index + 1 })]))}
+      onSend={save}
       submitLabel={t('classes.exam.saveMarks')}
       renderMore={(send) =>
         lateResponses.length > 0 && (
@@ -88,8 +100,8 @@ function Paper({ params, attempt }: Pick<ClassTabProps, 'params'> & { attempt: A
                   min={0}
                   max={question.marks}
                   step={0.5}
-                  value={marks.find((each) => each.index === index)?.earned ?? solution?.earned ?? null}
-                  onChange={(earned) => setMark(index, earned)}
+                  value={draft.value[index] ?? null}
+                  onChange={(earned) => draft.change({ [index]: earned })}
                 />
               </Field>
             )}

@@ -12,7 +12,7 @@ import { Form } from '../../../ui/field/Form.tsx'
 import { NumberField } from '../../../ui/field/NumberField.tsx'
 import { useToday } from '../../../ui/field/today.ts'
 import { useToast } from '../../../ui/toast.tsx'
-import { QuotaFields, toQuotas } from '../QuotaFields.tsx'
+import { QuotaFields, toQuotas, formatQuotas } from '../QuotaFields.tsx'
 import { sharePlaces } from './sharePlaces.ts'
 
 export interface YearParams {
@@ -28,7 +28,10 @@ interface PlanItemFormProps {
   onClose: () => void
 }
 
-const toBody = ({ id: _id, quotas, ...item }: PlanItem): BodyOf<typeof putPlanItem> => ({ ...item, quotas: toQuotas(quotas) })
+const toBody = ({ id: _id, quotas, ...item }: PlanItem): BodyOf<typeof putPlanItem> & { version: number } => ({
+  ...item,
+  quotas: toQuotas(quotas),
+})
 
 export function PlanItemForm({ params, stored, units, onOpenClass, onClose }: PlanItemFormProps): ReactElement {
   const t = useT()
@@ -36,7 +39,7 @@ export function PlanItemForm({ params, stored, units, onOpenClass, onClose }: Pl
   const [, navigate] = useLocation()
   const [saving, deleting] = [useAction(putPlanItem), useAction(deletePlanItem)]
   const today = useToday()
-  const draft = useDraft<Omit<PlanItem, 'id' | 'need' | 'version'> & { need: NeedKind | ''; version?: number }>(
+  const draft = useDraft<Omit<PlanItem, 'id' | 'need' | 'version'> & { need: NeedKind | ''; version: number | undefined }>(
     `plan-item.${params.planItemId}`,
     {
       title: stored?.title ?? '',
@@ -80,6 +83,7 @@ export function PlanItemForm({ params, stored, units, onOpenClass, onClose }: Pl
         },
         places: { type: 'count', label: t('classes.places'), most: 10_000 },
       }}
+      conflictLabels={{ quotas: { label: t('classes.settings.quotas'), format: formatQuotas } }}
       action={saving}
       onSend={(values) => saving.run({ params, body: { ...values, need: values.need || null, quotas: toQuotas(values.quotas) } })}
       onDone={onClose}

@@ -19,6 +19,7 @@ import { useEncryptedValue } from '../../../ui/useEncryptedValue.ts'
 import { ConfirmSheet } from '../../../ui/ConfirmSheet.tsx'
 import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { castBallot, submitStoredBallots } from '../../../party-life/reviews/ballot.ts'
+import { EditConflict } from '../../../../shared/form/EditConflict.tsx'
 
 interface AppraisalParams {
   organisationId: string
@@ -26,6 +27,10 @@ interface AppraisalParams {
 }
 type MyAppraisalData = z.output<typeof MyAppraisal>
 type Report = NonNullable<MyAppraisalData['report']>
+interface ReportText {
+  words: string
+  version: number
+}
 type BallotChoice = (typeof bands)[number] | 'ABSTAIN'
 
 export function Appraisal(params: AppraisalParams) {
@@ -47,7 +52,7 @@ export function Appraisal(params: AppraisalParams) {
               />
             </section>
             {appraisal.report ? (
-              <OwnReport params={params} report={appraisal.report} isOpen={appraisal.state === 'BEFORE'} />
+              <OwnReport params={params} report={appraisal.report} version={appraisal.wordsVersion} isOpen={appraisal.state === 'BEFORE'} />
             ) : appraisal.ballot === 'OPEN' ? (
               <Ballot params={params} heard={appraisal.heard} />
             ) : appraisal.ballot === 'CAST' ? (
@@ -62,9 +67,10 @@ export function Appraisal(params: AppraisalParams) {
   )
 }
 
-function OwnReport({ params, report, isOpen }: { params: AppraisalParams; report: Report; isOpen: boolean }) {
+function OwnReport({ params, report, version, isOpen }: { params: AppraisalParams; report: Report; version: number; isOpen: boolean }) {
   const t = useT()
-  const draft = useEncryptedValue<string>(`appraisal ${params.organisationId} ${params.year}`)
+  // Earlier releases stored only the text.
+  const draft = useEncryptedValue<ReportText | string>(`appraisal ${params.organisationId} ${params.year}`)
   return (
     <>
       {report.band !== null && (
@@ -88,7 +94,12 @@ function OwnReport({ params, report, isOpen }: { params: AppraisalParams; report
       ) : draft.value === undefined ? (
         <Loading />
       ) : (
-        <ReportForm params={params} sent={report.words} before={draft.value ?? report.words} keep={draft.keep} />
+        <ReportForm
+          params={params}
+          saved={{ words: report.words, version }}
+          before={typeof draft.value === 'string' ? { words: draft.value, version } : draft.value}
+          keep={draft.keep}
+        />
       )}
       {report.facts.length > 0 && (
         <section className="card">
@@ -101,20 +112,29 @@ function OwnReport({ params, report, isOpen }: { params: AppraisalParams; report
 
 interface ReportFormProps {
   params: AppraisalParams
-  sent: string
-  before: string
+  saved: ReportText
+  before: ReportText | null
   /** Saves the unsent draft, encrypted, on this device. Pass null after sending. */
-  keep: (words: string | null) => void
+  keep: (draft: ReportText | null) => void
 }
 
-function ReportForm({ params, sent, before, keep }: ReportFormProps) {
+function ReportForm({ params, saved, before, keep }: ReportFormProps) {
   const t = useT()
-  const [words, setWords] = useState(before)
+  const [draft, setDraft] = useState(before)
+  const value = draft ?? saved
+  const { words } = value
   const { run, busy, problem } = useAction(putMyWords)
+
+  function change(next: ReportText) {
+    setDraft(next)
+    keep(next)
+  }
 
   async function send(event: FormEvent) {
     event.preventDefault()
-    await run({ params, body: { words } })
+    const { wordsVersion } = await run({ params, body: value })
+    // Keep text that was typed during the request.
+    setDraft((current) => (current === null || current.words === words ? null : { ...current, version: wordsVersion }))
     keep(null)
   }
 
@@ -127,15 +147,14 @@ function ReportForm({ params, sent, before, keep }: ReportFormProps) {
             rows={8}
             maxLength={1500}
             value={words}
-            onChange={({ target }) => {
-              setWords(target.value)
-              keep(target.value)
-            }}
+            onChange={({ target }) => change({ ...value, words: target.value })}
           />
         )}
       </Field>
-      <ErrorMessage problem={problem} except={['body.words']} />
-      {sent !== '' && words === sent ? (
+      <EditConflict edit={{ value, base: undefined, saved, rebase: change }} labels={{ words: t('appraisal.words') }} problem={problem}>
+        <ErrorMessage problem={problem} except={['body.words']} />
+      </EditConflict>
+      {words !== '' && words === saved.words ? (
         <p role="status">{t('appraisal.sent')}</p>
       ) : (
         <button type="submit" className="button wide" disabled={busy || words.trim() === ''}>

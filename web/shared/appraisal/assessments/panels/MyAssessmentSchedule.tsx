@@ -5,7 +5,7 @@
 import { useState } from 'react'
 import type { z } from 'zod'
 import { schemeText } from '#contract/appraisal/schemeTexts'
-import type { ReturnsOf } from '#contract/operation'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
 import {
   answerAppointment,
   answerAsExpert,
@@ -94,12 +94,13 @@ function UnitAppointmentCard({ title, organisationName, appointment, confirmed, 
 }
 
 function ExpertInvitationCard(invitation: ExpertInvitation) {
-  const { assessmentId, title, organisationName, expert, appointments, days, draws } = invitation
+  const { assessmentId, title, organisationName, expert, awayVersion, appointments, days, draws } = invitation
   const t = useT()
   const language = useLanguage()
   const { run, busy, problem } = useAction(answerAsExpert)
   const [leaving, setLeaving] = useState(false)
-  const respond = (body: Parameters<typeof run>[0]['body']) => void run({ params: { assessmentId }, body }).catch(() => {})
+  const respond = (body: BodyOf<typeof answerAsExpert>) =>
+    void run({ params: { assessmentId }, body: { ...body, version: awayVersion } }).catch(() => {})
   const hasAccepted = expert.state === 'ACCEPTED'
   return (
     <section className={hasAccepted ? 'card ok-edge' : 'card wait-edge'}>
