@@ -1,7 +1,7 @@
 /** Walls (大屏): displays that show a unit's boards without a session, and are steered from the console or a phone. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { AreaCode, Done, Id, idParams, line, Moment } from '../schemas.ts'
+import { AreaCode, Done, Id, idParams, line, Moment, optionalVersion, Version } from '../schemas.ts'
 import { Board, BoardAlarms, boardKeys } from './boards.ts'
 import { commandAccess } from './jurisdictions.ts'
 
@@ -33,6 +33,8 @@ export const Wall = z.object({
   isOnline: z.boolean(),
   pairedAt: Moment,
   seenAt: Moment,
+  /** Covers the settings. */
+  version: Version,
 })
 export type Wall = z.output<typeof Wall>
 
@@ -105,9 +107,9 @@ export const steerWall = operation({
   access: commandAccess,
   params: idParams('wallId'),
   /** An omitted setting stays as it is. */
-  body: WallSettings.partial(),
+  body: WallSettings.partial().extend(optionalVersion),
   returns: Wall,
-  fails: ['NOT_FOUND'],
+  fails: ['NOT_FOUND', 'STALE_VERSION'],
 })
 
 /** Does nothing if the unit has no such wall. */

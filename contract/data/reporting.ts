@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { acting } from '../core/cases.ts'
 import { operation } from '../operation.ts'
-import { Day, Done, Id, idParams, line, Month, Moment, Sentence, text, Version } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, Moment, Month, optionalVersion, Sentence, text, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { analystAccess as access, questionErrors } from './analytics.ts'
 import { Filter, Key, MonthRange, questionLimits, unitDimensions } from './question.ts'
@@ -298,7 +298,7 @@ export const getOwnReply = operation({
   summary: { zh: '查询本单位的填报任务', en: 'Get a request to a unit, with its reply' },
   access: acting,
   params: replyParams,
-  returns: z.object({ request: FigureRequest, values: z.array(z.number()).nullable() }),
+  returns: z.object({ request: FigureRequest, values: z.array(z.number()).nullable(), version: Version }),
   fails: ['NOT_FOUND'],
 })
 
@@ -309,9 +309,9 @@ export const putOwnReply = operation({
   summary: { zh: '填报或更正数据', en: 'Submit or correct the unit’s figures' },
   access: acting,
   params: replyParams,
-  body: z.strictObject({ values: z.array(Amount).min(1).max(formLimits.columns) }),
+  body: z.strictObject({ values: z.array(Amount).min(1).max(formLimits.columns), ...optionalVersion }),
   returns: Done,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const apiTag = { name: 'reporting', description: '月度简报、智能报表 / Briefings and forms that fill themselves' }

@@ -1,7 +1,7 @@
 /** Administrative areas of the province: province → prefecture → county → township → village (GB/T 2260 and the statistical codes). */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { line } from '../schemas.ts'
+import { line, Version } from '../schemas.ts'
 
 export const areaLevels = ['PROVINCE', 'PREFECTURE', 'COUNTY', 'TOWNSHIP', 'VILLAGE'] as const
 
@@ -13,6 +13,8 @@ export const Area = z.object({
   /** For a retired area, the area that took it over. */
   successorCode: z.string().nullable(),
   name: z.string(),
+  /** The `version` for renaming it with `putArea`. */
+  nameVersion: Version,
   /** The everyday name, such as 金平县. */
   shortName: z.string(),
   level: z.enum(areaLevels),

@@ -15,11 +15,11 @@ import {
   idParams,
   line,
   OfficePhone,
+  optionalVersion,
   page,
   PageQuery,
   Sentence,
   text,
-  optionalVersion,
   Version,
 } from '../schemas.ts'
 
@@ -72,9 +72,9 @@ export const putArea = operation({
   summary: { zh: '新增乡镇、村（社区），或为其更名', en: 'Add or rename a township or village' },
   access: topAdministrators,
   params: idParams('organisationId'),
-  body: z.strictObject({ areaCode: AreaCode, name: line(40), isNew: z.boolean() }),
+  body: z.strictObject({ areaCode: AreaCode, name: line(40), isNew: z.boolean(), ...optionalVersion }),
   returns: Done,
-  fails: ['KIND_NOT_APPLICABLE'],
+  fails: ['KIND_NOT_APPLICABLE', 'STALE_VERSION'],
 })
 
 const AreaChange = z.discriminatedUnion('kind', [

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { IssuedCodes } from '../administration/activation.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Id, idParams, Month, line, page, PageQuery, text, Version, Sentence } from '../schemas.ts'
+import { Day, Id, idParams, line, Month, optionalVersion, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 
 /** Source: GB/T 2261.1. */
 export const genders = vocabulary({
@@ -121,6 +121,8 @@ export const Member = MemberRow.extend({
   /** A sex or birthday that contradicts the identity number, or joining as a minor. Absent when there are none. */
   warnings: z.array(Sentence).optional(),
   version: Version,
+  /** The `version` for `putStanding`. Absent when members read their own record. */
+  standingVersion: Version.optional(),
 })
 
 /** The 16 national data items as input. Three of them are stored in the status axes. */
@@ -256,9 +258,9 @@ export const putStanding = operation({
   /** Omitted fields keep their value. */
   body: MemberInput.pick({ stage: true, membership: true, joinedOn: true, fullMemberOn: true, contact: true, mobility: true })
     .partial()
-    .extend({ lostContactSince: Day.nullable().optional(), reason: line(200) }),
+    .extend({ lostContactSince: Day.nullable().optional(), reason: line(200), ...optionalVersion }),
   returns: Member,
-  fails: ['NOT_FOUND', 'DATES_DISAGREE', 'ASK_SUPERIOR', 'AGREEMENT_NEEDED'],
+  fails: ['NOT_FOUND', 'DATES_DISAGREE', 'ASK_SUPERIOR', 'AGREEMENT_NEEDED', 'STALE_VERSION'],
 })
 
 export const transferMember = operation({

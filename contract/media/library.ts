@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { editing, handling } from '../core/cases.ts'
 import { operation } from '../operation.ts'
-import { Day, Done, Id, idParams, line, Moment, page, PageQuery, Sentence } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, Moment, optionalVersion, page, PageQuery, Sentence, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 
 /** The largest upload, in bytes. */
@@ -64,6 +64,10 @@ export const Asset = AssetRow.extend({
   originalSeconds: z.number().nullable(),
   /** The part of the original that is kept. */
   trim: z.object({ start: z.number(), end: z.number() }).nullable(),
+  /** The `version` for `trimAsset`. */
+  trimVersion: Version,
+  /** The `version` for `updateAsset`. */
+  detailsVersion: Version,
   /** Heights of the picture in pixels. Empty if the file is played as it is. */
   qualities: z.array(z.int()),
   /** What the transcoding left out, such as a second sound track, or could only approximate. */
@@ -139,9 +143,9 @@ export const updateAsset = operation({
   summary: { zh: '修改音视频的名称和授权期限', en: 'Change the title and licence end of a video or audio file' },
   access: editing,
   params: assetParams,
-  body: z.strictObject({ title: line(80), licenceEndsOn: Day.nullable() }),
+  body: z.strictObject({ title: line(80), licenceEndsOn: Day.nullable(), ...optionalVersion }),
   returns: Asset,
-  fails: ['NOT_FOUND'],
+  fails: ['NOT_FOUND', 'STALE_VERSION'],
 })
 
 export const deleteAsset = operation({
@@ -211,9 +215,9 @@ export const trimAsset = operation({
   summary: { zh: '剪去片头片尾', en: 'Trim the start and the end' },
   access: editing,
   params: assetParams,
-  body: z.strictObject({ trim: z.strictObject({ start: Seconds, end: Seconds }).nullable() }),
+  body: z.strictObject({ trim: z.strictObject({ start: Seconds, end: Seconds }).nullable(), ...optionalVersion }),
   returns: Asset,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 /** The body is an SRT or WebVTT file in UTF-8, UTF-16 or GBK. Its times refer to the recording as it plays now. */

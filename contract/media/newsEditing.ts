@@ -7,7 +7,7 @@
 import { z } from 'zod'
 import { editing, handling } from '../core/cases.ts'
 import { operation } from '../operation.ts'
-import { Day, Done, Id, idParams, line, Moment, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, Moment, optionalVersion, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { RichDocument } from './document.ts'
 import { Channel, ChannelId, FileQuery, NewsItem } from './news.ts'
@@ -250,6 +250,8 @@ const OwnChannels = z.object({
   items: z.array(Channel.extend({ isBuiltIn: z.boolean(), isHidden: z.boolean() })),
   /** The organisations that accept submissions from this one, nearest first, with their visible channels. */
   superiors: z.array(z.object({ id: Id, name: z.string(), channels: z.array(Channel) })),
+  /** Covers the organisation's own channels. */
+  version: Version,
 })
 
 export const listOwnChannels = operation({
@@ -274,9 +276,10 @@ export const putOwnChannels = operation({
     channels: z
       .array(z.strictObject({ id: Id, name: line(12), isHidden: z.boolean() }))
       .max(20, '最多设置 20 个栏目 / at most 20 channels'),
+    ...optionalVersion,
   }),
   returns: OwnChannels,
-  fails: ['ID_TAKEN'],
+  fails: ['ID_TAKEN', 'STALE_VERSION'],
 })
 
 export const listPlacements = operation({

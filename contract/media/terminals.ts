@@ -1,7 +1,7 @@
 /** Station terminals (远程教育站点): televisions that follow a weekly schedule, and the pages from which officers run them. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { Day, Done, Id, idParams, line, Moment, page, PageQuery, Sentence } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, Moment, optionalVersion, page, PageQuery, Sentence, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { maxDurationSeconds } from './library.ts'
 
@@ -145,6 +145,8 @@ export const Terminal = z.object({
   seenAt: Moment,
   repairedAt: Moment.nullable(),
   repairNote: z.string().nullable(),
+  /** The `version` for `renameTerminal`. */
+  nameVersion: Version,
 })
 
 export const listTerminals = operation({
@@ -191,9 +193,9 @@ export const renameTerminal = operation({
   summary: { zh: '修改终端名称', en: 'Rename a terminal' },
   access: managing,
   params: terminalParams,
-  body: z.strictObject({ name: line(40) }),
+  body: z.strictObject({ name: line(40), ...optionalVersion }),
   returns: Terminal,
-  fails: ['NOT_FOUND'],
+  fails: ['NOT_FOUND', 'STALE_VERSION'],
 })
 
 /** Ends the repair task. A fault that the terminal has after this moment starts a new one. */
@@ -237,6 +239,7 @@ export const Slot = z.object({
   title: z.string(),
   durationSeconds: z.number(),
   state: z.enum(slotStates),
+  version: Version,
 })
 
 const schedulePath = '/organisations/:organisationId/terminal-schedule'
@@ -270,9 +273,9 @@ export const putSlot = operation({
   summary: { zh: '添加或修改排播', en: 'Add or change a slot of the weekly schedule' },
   access: managing,
   params: idParams('organisationId', 'slotId'),
-  body: z.strictObject({ weekday: Weekday, time: Time, filmId: z.uuid('请选择节目 / choose a film') }),
+  body: z.strictObject({ weekday: Weekday, time: Time, filmId: z.uuid('请选择节目 / choose a film'), ...optionalVersion }),
   returns: Done,
-  fails: ['ID_TAKEN', 'QUOTA_FULL'],
+  fails: ['ID_TAKEN', 'QUOTA_FULL', 'STALE_VERSION'],
 })
 
 export const deleteSlot = operation({

@@ -7,7 +7,22 @@ import { acting, Case } from '../core/cases.ts'
 import { operation } from '../operation.ts'
 import { ReportSpot, ReportStory, sources } from './reports.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { AreaCode, Day, Done, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+import {
+  AreaCode,
+  Day,
+  Done,
+  Id,
+  idParams,
+  line,
+  Moment,
+  Month,
+  optionalVersion,
+  page,
+  PageQuery,
+  Sentence,
+  text,
+  Version,
+} from '../schemas.ts'
 
 /** Monthly counts of reports. Each is also a view of the report list. */
 export const reportCounts = vocabulary({
@@ -103,7 +118,7 @@ export const getReport = operation({
     closes: z.string(),
     grid: z.string().nullable(),
     /** For the dispatch centre: possible duplicates and earlier reports at this location, and the published text and photos. */
-    centre: z.object({ alike: z.array(ReportRow), summary: z.string(), photoIds: z.array(Id) }).nullable(),
+    centre: z.object({ alike: z.array(ReportRow), summary: z.string(), photoIds: z.array(Id), publicVersion: Version }).nullable(),
   }),
   fails: ['NOT_FOUND'],
 })
@@ -115,9 +130,9 @@ export const publishReport = operation({
   summary: { zh: '公开或撤下随手拍的文字和照片', en: "Publish or unpublish a report's text and photos" },
   access: acting,
   params: reportParams,
-  body: z.strictObject({ summary: text(200), photoIds: z.array(Id).max(20) }),
+  body: z.strictObject({ summary: text(200), photoIds: z.array(Id).max(20), ...optionalVersion }),
   returns: Done,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const unsealReporter = operation({

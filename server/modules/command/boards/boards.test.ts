@@ -17,6 +17,7 @@ import { type AdmissionActors, applyForAdmission } from '../../../test/drivers/a
 import { refreshFacts } from '../../../test/drivers/analytics.ts'
 import { insertTestAssessment } from '../../../test/drivers/assessment.ts'
 import { holdThemeDay } from '../../../test/drivers/gathering.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 import { deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
 import { city, community, submitTestReport, township } from '../../../test/drivers/reporting.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
@@ -289,6 +290,15 @@ describe('walls', () => {
       steer: (body: BodyIn<typeof walls.steerWall>) => person.call(walls.steerWall, { params, body }),
     }
   }
+
+  test('settings that are based on an old version are refused', async () => {
+    const { params } = await pairWall(people.duty)
+    await expectNoLostUpdate({
+      readVersion: async () => (await people.duty.call(walls.listWalls)).items.find(({ id }) => id === params.wallId)?.version,
+      save: (which, version) => people.duty.ask(walls.steerWall, { params, body: { name: `大厅${which}`, version } }),
+    })
+    await people.duty.call(walls.unpairWall, { params })
+  })
 
   test('a code pairs one wall with one unit, and a television’s code pairs none', async () => {
     const { secret, code, params } = await pairWall(people.duty)

@@ -3,20 +3,30 @@ import type { pairWall, steerWall, Wall, WallSettings } from '#contract/command/
 import type { BodyOf } from '#contract/operation'
 import { findJurisdiction, isWithinArea } from '#modules/command/jurisdictions'
 import { displayIdOf, type PairingCodes } from '#modules/media/terminals'
-import { type Context, domainError, type RawBuilder, sql, update, validationError } from '#platform'
+import { assertUnchanged, type Context, domainError, type RawBuilder, sql, update, validationError, versionOf } from '#platform'
 import { listBoardKeys, noBoardError } from './board.ts'
 
 const maxWallsPerUnit = 50
 /** How often an open stream is recorded in `seen_at`. */
 export const seenSeconds = 30
 
+const settingsOf = ({ name, board, playlist, seconds, areaCode, focusId }: WallSettings) => ({
+  name,
+  board,
+  playlist,
+  seconds,
+  areaCode,
+  focusId,
+})
+
 async function queryWalls(ctx: Context, which: RawBuilder<unknown>): Promise<Wall[]> {
   const { node } = ctx.post
   const wholeName = (await findJurisdiction(ctx))?.name ?? node.name
-  return ctx.query(sql<Wall>`
+  const rows = await ctx.query(sql<Omit<Wall, 'version'>>`
     select w.id, w.name, w.board, w.playlist, w.seconds, w.area_code, w.focus_id, w.paired_at, w.seen_at, coalesce(a.short_name, ${wholeName}) as place_name,
       w.seen_at > ${new Date(ctx.now.getTime() - 2 * seenSeconds * 1000)} as is_online
     from boards.wall w left join areas.area a on a.code = w.area_code where w.unit_id = ${node.id} and ${which} order by w.paired_at, w.id`)
+  return rows.map((row) => ({ ...row, version: versionOf(settingsOf(row)) }))
 }
 
 export const listWalls = (ctx: Context): Promise<Wall[]> => queryWalls(ctx, sql`true`)
@@ -78,10 +88,12 @@ export async function pair(ctx: Context, codes: PairingCodes, { code, name, boar
   })
 }
 
-/** @throws DomainError NOT_FOUND, INVALID, KIND_NOT_APPLICABLE */
-export async function steer(ctx: Context, id: string, settings: BodyOf<typeof steerWall>): Promise<Wall> {
+/** @throws DomainError NOT_FOUND, INVALID, KIND_NOT_APPLICABLE, STALE_VERSION */
+export async function steer(ctx: Context, id: string, { version, ...settings }: BodyOf<typeof steerWall>): Promise<Wall> {
   const { node } = ctx.post
-  await ctx.get(sql`select from boards.wall where id = ${id} and unit_id = ${node.id} for update`)
+  const before = await ctx.get(sql<WallSettings>`
+    select name, board, playlist, seconds, area_code, focus_id from boards.wall where id = ${id} and unit_id = ${node.id} for update`)
+  await assertUnchanged<object>(ctx, { key: `wall ${id}`, version, read: async () => before, next: { ...before, ...settings } })
   await assertShowable(ctx, settings)
   await ctx.query(update('boards.wall', { id }, { ...settings, steeredAt: ctx.now }))
   ctx.happened('boards.wall.steered', node, id, { person: null })

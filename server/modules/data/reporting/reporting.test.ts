@@ -8,6 +8,7 @@ import { setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { withFacts } from '../../../test/drivers/analytics.ts'
 import { registerMembers } from '../../../test/drivers/membership.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 import { deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
 import { smallTree } from '../../../test/harness/tree.ts'
 
@@ -227,6 +228,11 @@ describe('a request for figures', () => {
     ])
     await second.call(contract.putOwnReply, reply('乙村党支部', [8, 0.2, 90]))
     expect((await township.call(contract.getReplies, { params: { requestId } })).totals).toEqual([20, 0.3, null])
+    const { params } = reply('乙村党支部', [])
+    await expectNoLostUpdate({
+      readVersion: async () => (await second.call(contract.getOwnReply, { params })).version,
+      save: (which, version) => second.ask(contract.putOwnReply, { params, body: { values: [which, 0.2, 90], version } }),
+    })
 
     const outsider = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')
     expect((await outsider.refusal(contract.putOwnReply, reply('丙村党支部', [1, 1]))).status).toBe(404)

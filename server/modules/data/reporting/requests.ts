@@ -6,13 +6,21 @@ import { randomUUID } from 'node:crypto'
 import { cut } from '#contract/characters'
 import { openCase } from '#contract/core/cases'
 import type { MonthRange, UnitDimension } from '#contract/data/question'
-import type { FigureRequest, FormColumn, getReplies as repliesOperation, putRequest as putOperation } from '#contract/data/reporting'
+import type {
+  FigureRequest,
+  FormColumn,
+  getOwnReply,
+  getReplies as repliesOperation,
+  putOwnReply,
+  putRequest as putOperation,
+} from '#contract/data/reporting'
 import { formatPeriod } from '#contract/data/figures'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { isAddressed, listAddressees } from '#modules/core/cases'
 import { createInterpreter, resolvePeriod } from '#modules/data/analytics'
 import { findPlaces, placeName } from '#modules/directory/agencies'
 import {
+  assertUnchanged,
   checkIdempotency,
   type Context,
   domainError,
@@ -24,6 +32,7 @@ import {
   type Services,
   sql,
   validationError,
+  versionOf,
 } from '#platform'
 import { findProcedure } from '#procedures/definitions'
 import { addDays, dayOf } from '#rules'
@@ -176,13 +185,20 @@ const findFigures = async (ctx: Context, unit: Node, id: string) =>
     )
   )?.values ?? null
 
-export const getReply = async (ctx: Context, unit: Node, id: string): Promise<{ request: FigureRequest; values: number[] | null }> => ({
-  request: serialize(await getAddressedRequest(ctx, unit, id)),
-  values: await findFigures(ctx, unit, id),
-})
+export async function getReply(ctx: Context, unit: Node, id: string): Promise<ReturnsOf<typeof getOwnReply>> {
+  const request = serialize(await getAddressedRequest(ctx, unit, id))
+  const values = await findFigures(ctx, unit, id)
+  return { request, values, version: versionOf(values) }
+}
 
-/** Submits or corrects a unit's figures. @throws DomainError NOT_FOUND, INVALID, WRONG_STATE */
-export async function putReply(ctx: Context, services: Services, unit: Node, id: string, values: readonly number[]): Promise<void> {
+/** Submits or corrects a unit's figures. @throws DomainError NOT_FOUND, INVALID, WRONG_STATE, STALE_VERSION */
+export async function putReply(
+  ctx: Context,
+  services: Services,
+  unit: Node,
+  id: string,
+  { values, version }: BodyOf<typeof putOwnReply>,
+): Promise<void> {
   const request = await getAddressedRequest(ctx, unit, id)
   if ((await findFigures(ctx, unit, id))?.join() === values.join()) return
   const { asked, acceptsReplies } = serialize(request)
@@ -190,6 +206,7 @@ export async function putReply(ctx: Context, services: Services, unit: Node, id:
     throw domainError('WRONG_STATE', '该任务尚未下发或已停报，无需填报。', 'This request has not been issued, or has ended.')
   if (values.length !== asked.length)
     throw validationError('INVALID', 'body.values', `请填写全部 ${asked.length} 项。`, `Enter all ${asked.length} figures.`)
+  await assertUnchanged(ctx, { key: `reply ${id} ${unit.id}`, version, read: () => findFigures(ctx, unit, id), next: values })
   const answers = {
     request: { entryId: id, name: describeRequest(request.period, asked), organisationId: request.nodeId },
     text: cut(asked.map((heading, n) => `${heading}：${values[n]}`).join('；'), 500),

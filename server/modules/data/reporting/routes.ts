@@ -120,6 +120,6 @@ export function routes(services: Services): RouteHandler[] {
     handle(contract.putRequest, (ctx, { node, params, body }) => putRequest(ctx, services, node, params.requestId, body)),
     handle(contract.getReplies, async (ctx, { node, params }) => getReplies(ctx, node, await getOwnRequest(ctx, node, params.requestId))),
     handle(contract.getOwnReply, (ctx, { node, params }) => getReply(ctx, node, params.requestId)),
-    handle(contract.putOwnReply, (ctx, { node, params, body }) => done(putReply(ctx, services, node, params.requestId, body.values))),
+    handle(contract.putOwnReply, (ctx, { node, params, body }) => done(putReply(ctx, services, node, params.requestId, body))),
   ]
 }

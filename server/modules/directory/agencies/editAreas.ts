@@ -1,6 +1,6 @@
 /** Keeps the agencies in step with townships and villages that are added, renamed or withdrawn. */
-import { retireArea, saveArea, type StoredArea } from '#modules/directory/areas'
-import { type Context, type Node, type Services, sql, validationError } from '#platform'
+import { findByCode, listCountyAreas, retireArea, saveArea, type StoredArea } from '#modules/directory/areas'
+import { assertUnchanged, type Context, type Node, type Services, sql, validationError } from '#platform'
 import { handOverAgency } from './close.ts'
 import { findPlaces, successorOf } from './nodes.ts'
 import { lockAgencies } from './save.ts'
@@ -83,7 +83,12 @@ export async function withdrawArea(ctx: Context, services: Services, area: Store
  * Adds a township or village with its service centre or station, or renames one. An office named after the area is renamed too. Idempotent.
  * @throws DomainError INVALID
  */
-export async function putArea(ctx: Context, services: Services, top: Node, input: Parameters<typeof saveArea>[1]): Promise<void> {
+export async function putArea(
+  ctx: Context,
+  services: Services,
+  top: Node,
+  { version, ...input }: Parameters<typeof saveArea>[1] & { version?: number | undefined },
+): Promise<void> {
   if (input.areaCode.endsWith('000000'))
     throw validationError(
       'INVALID',
@@ -93,6 +98,8 @@ export async function putArea(ctx: Context, services: Services, top: Node, input
     )
   assertServed(await getServedArea(ctx), input.areaCode, 'INVALID')
   await lockAgencies(ctx)
+  const read = async () => findByCode(await listCountyAreas(ctx, input.areaCode), input.areaCode)?.name
+  await assertUnchanged(ctx, { key: `area ${input.areaCode}`, version, read, next: input.name })
   const { code, before, after } = await saveArea(ctx, input)
   const id = agencyId(code)
   if (before === undefined) await openAreaOffices(ctx, [code])

@@ -1,7 +1,7 @@
 /** Area lookup and search. The table is small (16,495 rows for Yunnan), so a search scans it and ranks the matches. */
 import type { z } from 'zod'
 import type { Area } from '#contract/directory/areas'
-import { type Context, type RawBuilder, sql } from '#platform'
+import { type Context, type RawBuilder, sql, versionOf } from '#platform'
 import { areaKeySql } from './codes.ts'
 import { normalizeTypedPinyin } from './names.ts'
 
@@ -29,7 +29,11 @@ async function serializeAreas(ctx: Context, rows: Row[]): Promise<AreaView[]> {
     sql<{ code: string; name: string }>`select code, short_name as name from areas.area where code = any(${codes}::text[])`,
   )
   const names = new Map(named.map(({ code, name }) => [code, name]))
-  return rows.map((row) => ({ ...row, trail: row.trail.map((code) => ({ code, name: names.get(code) ?? '' })) }))
+  return rows.map((row) => ({
+    ...row,
+    nameVersion: versionOf(row.name),
+    trail: row.trail.map((code) => ({ code, name: names.get(code) ?? '' })),
+  }))
 }
 
 const queryAreas = async (ctx: Context, query: RawBuilder<Row>) => serializeAreas(ctx, await ctx.query(query))

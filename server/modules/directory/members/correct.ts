@@ -4,14 +4,14 @@
  */
 import { contacts, memberships, mobilities, putStanding, stages, standingItems } from '#contract/directory/members'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, type Node, type LocalizedText, type Services, validationError } from '#platform'
+import { assertUnchanged, type Context, DomainError, type LocalizedText, type Node, type Services, validationError } from '#platform'
 import { dayOf } from '#rules'
 import { applyStatusChange, memberCountDelta } from './change.ts'
-import { lockMemberStatus, type MemberStatus } from './currentStatus.ts'
+import { lockMemberStatus, type MemberStatus, standingOf } from './currentStatus.ts'
 import { requireSuperiorApproval } from './membership.ts'
 
 type StatusField = (typeof standingItems)[number]
-type CorrectionInput = Pick<BodyOf<typeof putStanding>, StatusField> & { reason?: string | undefined }
+type CorrectionInput = Pick<BodyOf<typeof putStanding>, StatusField> & { reason?: string | undefined; version?: number | undefined }
 
 const fieldLabels: Record<StatusField, [zh: string, en: string, values?: Readonly<Record<string, LocalizedText>>]> = {
   stage: ['人员类别', 'stage', stages.words],
@@ -45,6 +45,8 @@ export async function correctMemberStatus(
   if (before?.organisationId !== branch.id) throw new DomainError('NOT_FOUND')
   const differing = standingItems.filter((item) => input[item] !== undefined && input[item] !== before[item])
   if (differing.length === 0) return
+  const { version } = input
+  await assertUnchanged(ctx, { key: `standing ${memberId}`, version, read: async () => standingOf(before) })
   const corrections = Object.fromEntries(differing.map((item) => [item, input[item]]))
   const after = { ...before, ...corrections }
   const descriptions = differing.map((item) => describeCorrection(item, before, after))
@@ -68,7 +70,7 @@ export async function correctMemberStatus(
     requireSuperiorApproval(ctx, services, branch, before, {
       operation: putStanding,
       memberId,
-      body: { ...corrections, reason },
+      body: { ...corrections, reason, ...(version !== undefined && { version }) },
       what,
       accounts,
     }),

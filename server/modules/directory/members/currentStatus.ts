@@ -1,5 +1,5 @@
 /** A member's current status (stage, membership, contact, mobility) and the related dates. */
-import type { mobilities } from '#contract/directory/members'
+import { type mobilities, standingItems } from '#contract/directory/members'
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
 import type { checkDates } from './dates.ts'
 import type { RecordedIdentity } from './membership.ts'
@@ -22,6 +22,10 @@ const lastChangeDay = (...kinds: string[]) => sql`(
 const columns = sql`m.id as "memberId", m.name, m.identity_masked, m.organisation_id, m.stage, m.membership, m.born_on, m.joined_on, m.full_member_on, m.contact,
   m.lost_contact_since, m.mobility, ${lastChangeDay('ABROAD')} as abroad_on, case when m.membership = 'SUSPENDED' then coalesce(${lastChangeDay('SUSPENDED', 'CORRECTED_OUT')},
     (select max(a.valid_to) from members.affiliation a where a.county = m.county and a.member_id = m.id)) end as suspended_on`
+
+/** The values that a correction replaces. `standingVersion` covers them. */
+export const standingOf = (member: Record<(typeof standingItems)[number], string | null>): (string | null)[] =>
+  standingItems.map((item) => member[item])
 
 /** Locks and reads a member's status. Returns undefined if the caller may not see the member. */
 export const lockMemberStatus = (ctx: Context, county: string, memberId: string): Promise<MemberStatus | undefined> =>

@@ -1,8 +1,9 @@
 /** Reading members one at a time; every personal read is audited. */
 import type { z } from 'zod'
 import type { Member } from '#contract/directory/members'
-import { type Context, DomainError, type Node, Scope, type Services, sql } from '#platform'
+import { type Context, DomainError, type Node, Scope, type Services, sql, versionOf } from '#platform'
 import { listRecordWarnings } from '#rules'
+import { standingOf } from './currentStatus.ts'
 import { parseIdentityNumber } from './personalNumbers.ts'
 import { allColumns, serializeMember, serializeMemberRow, rowColumns, type MemberDbRow, type MemberListDbRow } from './rows.ts'
 
@@ -15,7 +16,7 @@ export async function getMemberDetail(ctx: Context, { secrets }: Services, node:
     select ${allColumns}, m.identity_sealed from members.member m where m.id = ${memberId} and ${new Scope(node.path).covers(sql`m.path`)}`)
   ctx.audit({ operation: 'members.getMember', county: row.county, subjectId: row.id, rows: 1 })
   const warnings = listRecordWarnings({ ...row, identityNumber: secrets.open(identitySealed) })
-  return { ...serializeMember(ctx, row), ...(warnings.length > 0 && { warnings }) }
+  return { ...serializeMember(ctx, row), standingVersion: versionOf(standingOf(row)), ...(warnings.length > 0 && { warnings }) }
 }
 
 /** Loads the caller's own record, or null. Row-level security always lets a member read their own row. */

@@ -4,26 +4,28 @@ import { findNode, assertGroupOfBranch, seatsOf, superiorsOf } from '#modules/di
 import type { BodyOf } from '#contract/operation'
 import type { putMember } from '#contract/directory/members'
 import {
-  rateLimit,
-  domainError,
+  advisoryLock,
+  assertWithinRateLimit,
+  checkIdempotency,
   type Context,
+  domainError,
   DomainError,
   hashOf,
-  type Node,
-  assertWithinRateLimit,
-  save,
-  checkIdempotency,
   type LocalizedText,
+  type Node,
+  rateLimit,
+  save,
   type Services,
   sql,
   validationError,
-  advisoryLock,
+  versionOf,
 } from '#platform'
 import { dayOf, maskPhone } from '#rules'
 import { isBranch } from '#rules/branches'
 import { setAffiliation, correctBranchSince } from './affiliation.ts'
 import { candidateSinceSql, findAgeViolation } from './candidateAge.ts'
 import { correctMemberStatus } from './correct.ts'
+import { lockMemberStatus, standingOf } from './currentStatus.ts'
 import { checkDates } from './dates.ts'
 import { recordMemberChange } from './ledger.ts'
 import { listMonthOnly, type MonthOnly, toMonthOnly } from './monthOnly.ts'
@@ -91,7 +93,9 @@ export async function saveMember(ctx: Context, services: Services, branch: Node,
     await assertIdentityNumberFree(ctx, services, branch, identity, memberId)
   const isOtherPhone = encrypted.phoneHash !== null && before?.phoneHash?.equals(encrypted.phoneHash) !== true
   if (isOtherPhone && !sharesPhone) await assertPhoneNotShared(ctx, services, memberId, input.phone)
-  if (before !== undefined) await correctMemberStatus(ctx, services, branch, memberId, input)
+  const status = before && (await lockMemberStatus(ctx, branch.county, memberId))
+  // A correction that waits for approval must not overwrite a later change of the status.
+  if (status) await correctMemberStatus(ctx, services, branch, memberId, { ...input, version: versionOf(standingOf(status)) })
   const person = await loadMemberAccounts(ctx, services, memberId)
   if (before === undefined && !isMember(input)) assertNoProtectedPost(ctx, branch, person)
   let accountToMove: string | undefined

@@ -5,6 +5,7 @@ import { placeName } from '#modules/directory/agencies'
 import {
   addJob,
   afterCursor,
+  assertUnchanged,
   containsNormalized,
   type Context,
   deleteFiles,
@@ -16,6 +17,7 @@ import {
   timestampKey,
   update,
   validationError,
+  versionOf,
 } from '#platform'
 import { type AssetRecord, getAssetForUpdate, isLockedSql, isReleasedFilmSql } from './access.ts'
 import { mediaFileUrl, type Viewer } from './playback.ts'
@@ -33,6 +35,8 @@ const serialize = <Row extends Stored<AssetRow>>({ hasPoster, ...row }: Row, vie
   ...row,
   posterUrl: hasPoster ? mediaFileUrl(row.id, 'poster.jpg', viewer) : null,
 })
+
+const detailsOf = ({ title, licenceEndsOn }: Pick<Asset, 'title' | 'licenceEndsOn'>) => ({ title, licenceEndsOn })
 
 export async function listAssets(
   ctx: Context,
@@ -52,7 +56,7 @@ export async function listAssets(
 
 /** Gets an asset at or below `node`. @throws DomainError NOT_FOUND */
 export async function getAsset(ctx: Context, node: Node, id: string, viewer: Viewer): Promise<Asset> {
-  const row = await ctx.get(sql<Stored<Omit<Asset, 'uploadUrl' | 'uploadedBytes'>>>`
+  const row = await ctx.get(sql<Stored<Omit<Asset, 'uploadUrl' | 'uploadedBytes' | 'detailsVersion' | 'trimVersion'>>>`
     select ${rowColumns}, a.original_seconds, a.notices, not ${isLockedSql} or ${isReleasedFilmSql} as can_edit_captions,
       (select encode(sha256, 'hex') from platform.file where id = a.original_file_id) as sha256,
       case when a.trim_start is not null then json_build_object('start', a.trim_start, 'end', a.trim_end) end as trim,
@@ -63,7 +67,13 @@ export async function getAsset(ctx: Context, node: Node, id: string, viewer: Vie
         from library.audio_track t join library.asset s on s.id = t.audio_asset_id where t.asset_id = a.id), '[]') as audio_tracks
     from library.asset a where a.id = ${id} and ${new Scope(node.path).covers(sql`a.path`)}`)
   const uploadedBytes = row.state === 'UPLOADING' ? await getUploadedBytes(ctx, id) : row.bytes
-  return { ...serialize(row, viewer), uploadUrl: `/api/organisations/${node.id}/media/${id}/upload`, uploadedBytes }
+  return {
+    ...serialize(row, viewer),
+    uploadUrl: `/api/organisations/${node.id}/media/${id}/upload`,
+    uploadedBytes,
+    detailsVersion: versionOf(detailsOf(row)),
+    trimVersion: versionOf(row.trim),
+  }
 }
 
 /** Gets an asset whose content may change. @throws DomainError NOT_FOUND, WRONG_STATE if it is in use */
@@ -77,9 +87,16 @@ export async function getUnlockedAsset(ctx: Context, node: Node, id: string): Pr
   )
 }
 
-export async function updateAsset(ctx: Context, node: Node, id: string, body: BodyOf<typeof contract.updateAsset>): Promise<void> {
-  await getAssetForUpdate(ctx, node, id)
-  await ctx.query(update('library.asset', { id }, body))
+/** @throws DomainError NOT_FOUND, STALE_VERSION */
+export async function updateAsset(
+  ctx: Context,
+  node: Node,
+  id: string,
+  { version, ...details }: BodyOf<typeof contract.updateAsset>,
+): Promise<void> {
+  const asset = await getAssetForUpdate(ctx, node, id)
+  await assertUnchanged(ctx, { key: `asset ${id}`, version, read: async () => detailsOf(asset), next: details })
+  await ctx.query(update('library.asset', { id }, details))
   ctx.happened('library.asset.changed', node, id)
 }
 
@@ -131,8 +148,8 @@ export async function retryTranscoding(ctx: Context, node: Node, id: string): Pr
   ctx.happened('library.asset.changed', node, id)
 }
 
-/** @throws DomainError NOT_FOUND, WRONG_STATE, INVALID */
-export async function trimAsset(ctx: Context, node: Node, id: string, { trim }: BodyOf<typeof contract.trimAsset>): Promise<void> {
+/** @throws DomainError NOT_FOUND, WRONG_STATE, INVALID, STALE_VERSION */
+export async function trimAsset(ctx: Context, node: Node, id: string, { trim, version }: BodyOf<typeof contract.trimAsset>): Promise<void> {
   const asset = await getUnlockedAsset(ctx, node, id)
   const { originalSeconds } = asset
   if (originalSeconds === null)
@@ -146,6 +163,8 @@ export async function trimAsset(ctx: Context, node: Node, id: string, { trim }: 
     )
   const [trimStart, trimEnd] = trim === null ? [null, null] : [trim.start, Math.min(trim.end, originalSeconds)]
   if (trimStart === asset.trimStart && trimEnd === asset.trimEnd) return
+  const stored = asset.trimStart === null ? null : { start: asset.trimStart, end: asset.trimEnd }
+  await assertUnchanged(ctx, { key: `asset ${id}`, version, read: async () => stored })
   if (!hasFfmpeg())
     throw domainError(
       'WRONG_STATE',

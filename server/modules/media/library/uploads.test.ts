@@ -10,6 +10,7 @@ import { listMyTasks } from '#contract/portal/tasks'
 import { sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { patchUpload, uploadAsset } from '../../../test/drivers/media.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 import { runJobToEnd, runQueuedJobs } from '../../../test/harness/passTime.ts'
 
 const village = '甲村党支部'
@@ -89,6 +90,16 @@ test('an upload is deleted after a week without progress, and a slow one is kept
   expect(await getOffset(slow.uploadUrl)).toBe(3)
   expect((await editor.refusal(contract.getAsset, { params: paramsOf(abandoned.id) })).status).toBe(404)
   expect([await storage.stat(storageKey), await storage.stat(legacyKey)]).toEqual([undefined, undefined])
+})
+
+test('a title that is based on an old version is refused', async () => {
+  vi.stubEnv('PATH', '')
+  const params = paramsOf((await uploadAsset(testApp, editor, village, film)).id)
+  await expectNoLostUpdate({
+    readVersion: async () => (await editor.call(contract.getAsset, { params })).detailsVersion,
+    save: (which, version) =>
+      editor.ask(contract.updateAsset, { params, body: { title: `防汛${which}`, licenceEndsOn: '2030-01-01', version } }),
+  })
 })
 
 test('without FFmpeg an H.264 MP4 plays as it is, and the list says what is missing', async () => {

@@ -5,7 +5,18 @@ import type * as contract from '#contract/media/newsEditing'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type { Words } from '#contract/vocabulary'
 import { ancestorsOf, superiorsOf } from '#modules/directory/organisations'
-import { advisoryLock, type Context, DomainError, type Node, put, type RawBuilder, sql, validationError } from '#platform'
+import {
+  advisoryLock,
+  assertUnchanged,
+  type Context,
+  DomainError,
+  type Node,
+  put,
+  type RawBuilder,
+  sql,
+  validationError,
+  versionOf,
+} from '#platform'
 import { isBuiltInChannel } from './content.ts'
 
 type Channel = z.output<typeof ChannelSchema>
@@ -40,6 +51,8 @@ export async function listReaderChannels(ctx: Context, organisationIds: readonly
   return [...builtIn, toChannel('DISCLOSURE'), ...own.map(({ id, name }) => toChannel(id, name))]
 }
 
+const settingsOf = ({ id, name, isHidden }: { id: string; name: string; isHidden: boolean }) => ({ id, name, isHidden })
+
 export async function listOwnChannels(ctx: Context, node: Node): Promise<OwnChannels> {
   const superiors = ancestorsOf(node.path, await superiorsOf(ctx, [node.path])).toReversed()
   const rows = await queryChannels(ctx, [node.id, ...superiors.map(({ id }) => id)])
@@ -49,6 +62,7 @@ export async function listOwnChannels(ctx: Context, node: Node): Promise<OwnChan
       ...builtIn.map((channel) => ({ ...channel, isBuiltIn: true, isHidden: false })),
       ...rowsOf(node.id).map(({ id, name, isHidden }) => ({ ...toChannel(id, name), isBuiltIn: false, isHidden })),
     ],
+    version: versionOf(rowsOf(node.id).map(settingsOf)),
     superiors: superiors.map(({ id, name }) => ({
       id,
       name,
@@ -77,6 +91,7 @@ export async function putOwnChannels(
   ctx: Context,
   node: Node,
   channels: BodyOf<typeof contract.putOwnChannels>['channels'],
+  version?: number,
 ): Promise<void> {
   const reserved = Object.values(fixedNames).map(({ zh }) => zh)
   const repeated = channels.findIndex(
@@ -85,6 +100,8 @@ export async function putOwnChannels(
   if (repeated >= 0)
     throw validationError('INVALID', `body.channels.${repeated}.name`, '栏目名称重复，请修改。', 'This channel exists. Use another name.')
   await advisoryLock(ctx, `news channels ${node.id}`)
+  const read = async () => (await queryChannels(ctx, [node.id])).map(settingsOf)
+  await assertUnchanged(ctx, { key: `news channels ${node.id}`, version, read, next: channels })
   const ids = channels.map(({ id }) => id)
   if (await ctx.find(sql`select from news.channel where id = any(${ids}::uuid[]) and organisation_id <> ${node.id}`))
     throw new DomainError('ID_TAKEN')

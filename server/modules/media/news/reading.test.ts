@@ -13,6 +13,7 @@ import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { articleContent, type Content, createNewsDesk, type NewsDesk, uploadPicture } from '../../../test/drivers/news.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { seedArticle } from './seeding.ts'
 
@@ -123,6 +124,16 @@ test('an organisation’s own channels reach its readers in order, and one in us
   await desk.author.call(editing.putOwnChannels, setting({ ...border, isHidden: true }))
   expect([await ownTabs('532530'), await titles(member)]).toEqual([[], ['巡边']])
   await expect(desk.submit({ channelId: border.id })).rejects.toThrow('INVALID')
+})
+
+test('a list of channels that is based on an old version is refused', async () => {
+  const editor = await testApp.signIn('ORG_DEPARTMENT', '乙县委')
+  const [params, id] = [{ organisationId: testApp.node('乙县委').id }, randomUUID()]
+  await expectNoLostUpdate({
+    readVersion: async () => (await editor.call(editing.listOwnChannels, { params })).version,
+    save: (which, version) =>
+      editor.ask(editing.putOwnChannels, { params, body: { channels: [{ id, name: `栏目${which}`, isHidden: true }], version } }),
+  })
 })
 
 test('a superior gets a task for a submission, and an accepted article reaches its readers until it is recalled', async () => {

@@ -46,7 +46,7 @@ const editingRoutes = (services: Services): RouteHandler[] => [
   handle(editing.getRevision, (ctx, { node, params }) => getRevision(ctx, node, params.articleId, params.number)),
   handle(editing.listOwnChannels, (ctx, { node }) => listOwnChannels(ctx, node)),
   handle(editing.putOwnChannels, async (ctx, { node, body }) => {
-    await putOwnChannels(ctx, node, body.channels)
+    await putOwnChannels(ctx, node, body.channels, body.version)
     return listOwnChannels(ctx, node)
   }),
   handle(editing.listPlacements, (ctx, { node, query }) => listPlacements(ctx, node, query)),

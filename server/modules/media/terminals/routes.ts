@@ -34,7 +34,7 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listTerminals, (ctx, { node, query }) => list(ctx, node, query)),
   handle(contract.countTerminals, (ctx, { node }) => countByState(ctx, node)),
   handle(contract.pairTerminal, (ctx, { node, body }) => pair(ctx, services.secrets, node, body)),
-  handle(contract.renameTerminal, (ctx, { node, params, body }) => rename(ctx, node, params.terminalId, body.name)),
+  handle(contract.renameTerminal, (ctx, { node, params, body }) => rename(ctx, node, params.terminalId, body)),
   handle(contract.recordRepair, (ctx, { node, params, body }) => repair(ctx, node, params.terminalId, body.note)),
   handle(contract.unpairTerminal, (ctx, { node, params }) => done(unpair(ctx, node, params.terminalId))),
 

@@ -3,7 +3,18 @@ import type { listSlots, putSlot } from '#contract/media/terminals'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { superiorPaths } from '#modules/directory/organisations'
 import type { ReleasedFilm } from '#modules/media/library'
-import { advisoryLock, type Context, DomainError, domainError, type Node, put, sql, validationError } from '#platform'
+import {
+  advisoryLock,
+  assertUnchanged,
+  type Context,
+  DomainError,
+  domainError,
+  type Node,
+  put,
+  sql,
+  validationError,
+  versionOf,
+} from '#platform'
 import { findFilms, rememberFilm } from './films.ts'
 import { isPairedWithin } from './terminals.ts'
 
@@ -14,6 +25,8 @@ type Period = Pick<Slot, 'weekday' | 'time' | 'durationSeconds'>
 const maxSlots = 28
 const weekSeconds = 7 * 86_400
 
+const settingsOf = ({ weekday, time, filmId }: Pick<Slot, 'weekday' | 'time' | 'filmId'>) => ({ weekday, time, filmId })
+
 const startOf = ({ weekday, time }: Period): number => weekday * 86_400 + Number(time.slice(0, 2)) * 3600 + Number(time.slice(3)) * 60
 /** A film may run past midnight on Sunday. */
 const startsDuring = (a: Period, b: Period): boolean => (startOf(a) - startOf(b) + weekSeconds) % weekSeconds < b.durationSeconds
@@ -21,7 +34,7 @@ const overlap = (a: Period, b: Period): boolean => startsDuring(a, b) || startsD
 
 /** Returns the slots of the organisation and its superiors in the order of the week, and the films that are still released. */
 export async function resolveSchedule(ctx: Context, node: Node): Promise<{ slots: Slot[]; films: ReleasedFilm[] }> {
-  const nearestFirst = await ctx.query(sql<Omit<Slot, 'state'>>`
+  const nearestFirst = await ctx.query(sql<Omit<Slot, 'state' | 'version'>>`
     select s.id, s.organisation_id, o.short_name as organisation_name, s.weekday, s.time, s.film_id, f.title, f.duration_seconds
     from terminals.slot s join terminals.film f on f.id = s.film_id join organisations.organisation o on o.id = s.organisation_id
     where s.path = any(${[...superiorPaths(node.path), node.path]}::text[]) order by s.path desc, s.id`)
@@ -31,7 +44,7 @@ export async function resolveSchedule(ctx: Context, node: Node): Promise<{ slots
   for (const slot of nearestFirst) {
     const isReleased = films.some(({ id }) => id === slot.filmId)
     const isTaken = slots.some((nearer) => nearer.state === 'ACTIVE' && overlap(nearer, slot))
-    slots.push({ ...slot, state: isReleased ? (isTaken ? 'OVERRIDDEN' : 'ACTIVE') : 'UNAVAILABLE' })
+    slots.push({ ...slot, state: isReleased ? (isTaken ? 'OVERRIDDEN' : 'ACTIVE') : 'UNAVAILABLE', version: versionOf(settingsOf(slot)) })
   }
   return { slots: slots.toSorted((a, b) => startOf(a) - startOf(b)), films }
 }
@@ -44,14 +57,16 @@ async function announceChange(ctx: Context, node: Node, slotId: string): Promise
 
 /**
  * Adds or changes a slot. The same content again changes nothing.
- * @throws DomainError INVALID for a film that is not released here or an overlap with the organisation's own slot; ID_TAKEN, QUOTA_FULL
+ * @throws DomainError INVALID for a film that is not released here or an overlap with the organisation's own slot; ID_TAKEN, QUOTA_FULL,
+ * STALE_VERSION
  */
-export async function saveSlot(ctx: Context, node: Node, id: string, input: BodyOf<typeof putSlot>): Promise<void> {
+export async function saveSlot(ctx: Context, node: Node, id: string, { version, ...input }: BodyOf<typeof putSlot>): Promise<void> {
   await advisoryLock(ctx, `terminal schedule of ${node.id}`)
   const before = await ctx.find(sql<Pick<Slot, 'organisationId' | 'weekday' | 'time' | 'filmId'>>`
     select organisation_id, weekday, time, film_id from terminals.slot where id = ${id}`)
   if (before !== undefined && before.organisationId !== node.id) throw new DomainError('ID_TAKEN')
   if (before?.weekday === input.weekday && before.time === input.time && before.filmId === input.filmId) return
+  await assertUnchanged(ctx, { key: `slot ${id}`, version, read: async () => before && settingsOf(before) })
   const [film] = await findFilms(ctx, node, [input.filmId])
   if (film === undefined)
     throw validationError('INVALID', 'body.filmId', '该节目未上线或已下线，请重新选择。', 'This film is not released here. Choose another.')

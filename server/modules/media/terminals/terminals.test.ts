@@ -10,6 +10,7 @@ import { hasFfmpeg } from '#modules/media/library'
 import { insert, onBehalfOf, setClock, sql, transact } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { runFfmpeg, testSignal, uploadAsset } from '../../../test/drivers/media.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let province: Person
@@ -61,6 +62,15 @@ const slotInput = (organisation: string, weekday: number, time: string, filmId: 
 })
 const repairTasksOf = async (person: Person) =>
   (await person.call(listMyTasks)).items.filter(({ kind }) => kind === 'terminals.repair').map(({ note }) => note.en)
+
+test('a name that is based on an old version is refused', async () => {
+  const { params, row } = await pairAt('甲村党支部')
+  await expectNoLostUpdate({
+    readVersion: async () => (await row())?.nameVersion,
+    save: (which, version) => province.ask(contract.renameTerminal, { params, body: { name: `会议室${which}`, version } }),
+  })
+  await province.call(contract.unpairTerminal, { params })
+})
 
 test('row-level security shows a terminal only within the scope, and to itself', async () => {
   const { id, params } = await pairAt('甲村党支部')
@@ -257,4 +267,14 @@ test('a terminal follows its organisation through a move, a merger and a dissolu
   expect(await terminal.lineup()).toMatchObject({ organisationName: '甲村党支部', slots: [{ weekday: 3 }] })
   await change('甲村党支部', { kind: 'DISSOLVE' })
   expect((await terminal.row())?.organisationName).toBe('甲镇党委')
+})
+
+test('a slot that is based on an old version is refused', async () => {
+  const { params, body } = slotInput('乙村党支部', 7, '03:00', await releaseFilm('夜校'))
+  await province.call(contract.putSlot, { params, body })
+  await expectNoLostUpdate({
+    readVersion: async () =>
+      (await province.call(contract.listSlots, { params: at('乙村党支部') })).items.find(({ id }) => id === params.slotId)?.version,
+    save: (which, version) => province.ask(contract.putSlot, { params, body: { ...body, time: `04:0${which}`, version } }),
+  })
 })

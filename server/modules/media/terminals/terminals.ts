@@ -1,7 +1,7 @@
 /** The terminals as officers see them: their states, names, repairs and unpairing. */
-import { type countTerminals, heartbeatSeconds, type listTerminals, terminalStates } from '#contract/media/terminals'
-import type { QueryOf, ReturnsOf } from '#contract/operation'
-import { type Context, invalidCursor, isId, type Node, pageBy, type RawBuilder, Scope, sql } from '#platform'
+import { type countTerminals, heartbeatSeconds, type listTerminals, type renameTerminal, terminalStates } from '#contract/media/terminals'
+import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
+import { assertUnchanged, type Context, invalidCursor, isId, type Node, pageBy, type RawBuilder, Scope, sql, versionOf } from '#platform'
 
 export type Terminal = ReturnsOf<typeof listTerminals>['items'][number]
 
@@ -43,13 +43,19 @@ const selectTerminals = sql`
     t.used_bytes, t.free_bytes, t.paired_at, t.seen_at, t.repaired_at, t.repair_note
   from terminals.terminal t join organisations.organisation o on o.id = t.organisation_id`
 
+type TerminalRow = Omit<Terminal, 'nameVersion'>
+
+const serialize = (row: TerminalRow): Terminal => ({ ...row, nameVersion: versionOf(row.name) })
+
 /** Finds a terminal that is paired at or below the node. */
-export const findTerminal = (ctx: Context, node: Node, id: string): Promise<Terminal | undefined> =>
-  ctx.find(sql<Terminal>`${selectTerminals} where t.id = ${id} and ${isPairedWithin(node)}`)
+export async function findTerminal(ctx: Context, node: Node, id: string): Promise<Terminal | undefined> {
+  const row = await ctx.find(sql<TerminalRow>`${selectTerminals} where t.id = ${id} and ${isPairedWithin(node)}`)
+  return row && serialize(row)
+}
 
 /** @throws DomainError NOT_FOUND */
-export const getTerminal = (ctx: Context, node: Node, id: string): Promise<Terminal> =>
-  ctx.get(sql<Terminal>`${selectTerminals} where t.id = ${id} and ${isPairedWithin(node)}`)
+export const getTerminal = async (ctx: Context, node: Node, id: string): Promise<Terminal> =>
+  serialize(await ctx.get(sql<TerminalRow>`${selectTerminals} where t.id = ${id} and ${isPairedWithin(node)}`))
 
 /** Lists in the order of the organisation tree. */
 export async function list(
@@ -57,11 +63,11 @@ export async function list(
   node: Node,
   { q, state, cursor, limit }: QueryOf<typeof listTerminals>,
 ): Promise<ReturnsOf<typeof listTerminals>> {
-  const rows = await ctx.query(sql<Terminal>`
+  const rows = await ctx.query(sql<TerminalRow>`
     ${selectTerminals} where ${isPairedWithin(node)} and ${matchesTerminal(q)} and ${afterTerminal(cursor)}
       and ${state === undefined ? sql`true` : sql`${stateSql} = ${state}`}
     order by t.path, t.id limit ${limit + 1}`)
-  return pageBy(rows, limit, ({ id }) => id)
+  return pageBy(rows.map(serialize), limit, ({ id }) => id)
 }
 
 export async function countByState(ctx: Context, node: Node): Promise<ReturnsOf<typeof countTerminals>> {
@@ -71,8 +77,9 @@ export async function countByState(ctx: Context, node: Node): Promise<ReturnsOf<
   return Object.fromEntries(counts) as ReturnsOf<typeof countTerminals>
 }
 
-/** @throws DomainError NOT_FOUND */
-export async function rename(ctx: Context, node: Node, id: string, name: string): Promise<Terminal> {
+/** @throws DomainError NOT_FOUND, STALE_VERSION */
+export async function rename(ctx: Context, node: Node, id: string, { name, version }: BodyOf<typeof renameTerminal>): Promise<Terminal> {
+  await assertUnchanged(ctx, { key: `terminal ${id}`, version, read: async () => (await getTerminal(ctx, node, id)).name, next: name })
   await ctx.get(sql`update terminals.terminal t set name = ${name} where id = ${id} and ${isPairedWithin(node)} returning id`)
   ctx.happened('terminals.terminal.renamed', node, id)
   return getTerminal(ctx, node, id)

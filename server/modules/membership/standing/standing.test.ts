@@ -14,6 +14,7 @@ import { addDays, formatDay } from '#rules'
 import { standingVectors } from '#rules/vectors'
 import { admissionApplication, nextApplicantIdentityNumber } from '../../../test/drivers/admission.ts'
 import { withApproval } from '../../../test/drivers/approvals.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 import { createTestGroup } from '../../../test/fixtures/group.ts'
 import { memberBody, registerMembers } from '../../../test/drivers/membership.ts'
 import { runJobToEnd, runQueuedJobs } from '../../../test/harness/passTime.ts'
@@ -358,6 +359,18 @@ describe('safeguards', () => {
     await withApproval(committee, () => secretary.call(putStanding, { params, body: { ...axes, reason: '抄错了行' } }))
     const kind = 'stage' in axes ? 'CORRECTED_OUT' : 'CORRECTED'
     expect(await getRecord(member)).toMatchObject({ ...axes, changes: [{ kind: 'REGISTERED' }, { kind, paper: '抄错了行' }] })
+  })
+
+  test('a correction that is based on an old status is refused', async () => {
+    const params = { organisationId: branch.id, memberId: (await createMember()).memberId }
+    await expectNoLostUpdate({
+      readVersion: async () => (await secretary.call(getMember, { params })).standingVersion,
+      async save(which, version) {
+        const input = { params, body: { joinedOn: `2004-0${which + 1}-01`, reason: '抄错了行', version } }
+        await withApproval(committee, () => secretary.call(putStanding, input)).catch(() => {})
+        return secretary.ask(putStanding, input)
+      },
+    })
   })
 
   test("the proposer of a disposition cannot enter the member's response", async () => {

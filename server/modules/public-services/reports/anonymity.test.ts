@@ -8,6 +8,7 @@ import * as office from '#contract/public-services/dispatch'
 import * as contract from '#contract/public-services/reports'
 import { type TestApp, createTestApp } from '#test-app'
 import { setClock, sql } from '#platform'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 import { readAllFiles, findTablesContaining } from '../../../test/readers/leakMarkers.ts'
 import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
 import { runQueuedJobs, runJobToEnd } from '../../../test/harness/passTime.ts'
@@ -215,4 +216,13 @@ test("the reporter's identity and exact coordinates are purged 180 days after cl
     return (await testApp.inside((ctx) => ctx.query(kept))).length
   }
   expect([await keptAfter(170), await keptAfter(12)]).toEqual([2, 0])
+})
+
+test('a public text that is based on an old version is refused', async () => {
+  const report = caseParams(centre, (await submitTestReport(testApp.stranger, { spot: [101.53, 25.06] })).id)
+  await expectNoLostUpdate({
+    readVersion: async () => (await centre.person.call(office.getReport, report)).centre?.publicVersion,
+    save: (which, version) =>
+      centre.person.ask(office.publishReport, { ...report, body: { summary: `路边有${which + 1}堆垃圾`, photoIds: [], version } }),
+  })
 })

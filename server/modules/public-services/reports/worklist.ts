@@ -6,6 +6,7 @@ import * as contract from '#contract/public-services/dispatch'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import {
   afterCursor,
+  assertUnchanged,
   containsNormalized,
   type Context,
   domainError,
@@ -16,6 +17,7 @@ import {
   sql,
   timestampKey,
   update,
+  versionOf,
 } from '#platform'
 import { getAttachedFiles } from '#procedures'
 import { redactForPublic, suggestHandlingUnit, getCategorySettings } from '#procedures/reports'
@@ -189,6 +191,8 @@ export async function listOfficeReports(
   return found
 }
 
+const publicContentOf = ({ summary, photoIds }: { summary: string; photoIds: string[] }) => ({ summary, photoIds })
+
 /** Returns an office's detail view of a report. @throws DomainError NOT_FOUND */
 export async function getOfficeReport(ctx: Context, keys: Keys, node: Node, caseId: string): Promise<ReturnsOf<typeof contract.getReport>> {
   // Grant read access if the report is in the office's list.
@@ -212,18 +216,26 @@ export async function getOfficeReport(ctx: Context, keys: Keys, node: Node, case
     closes,
     grid: grid ? [grid.name, grid.worker, grid.phone].join(' ') : null,
     centre: reader.sides.includes('centre')
-      ? { alike: (await readRows(ctx, keys, county, alike, 6)).items, summary: report.summary, photoIds: report.photoIds }
+      ? {
+          alike: (await readRows(ctx, keys, county, alike, 6)).items,
+          summary: report.summary,
+          photoIds: report.photoIds,
+          publicVersion: versionOf(publicContentOf(report)),
+        }
       : null,
   }
 }
 
-/** Publishes a summary and reviewed photos of a report. Voice notes are never published. @throws DomainError NOT_FOUND, WRONG_STATE */
+/**
+ * Publishes a summary and reviewed photos of a report. Voice notes are never published.
+ * @throws DomainError NOT_FOUND, WRONG_STATE, STALE_VERSION
+ */
 export async function publishSummary(
   ctx: Context,
   keys: Keys,
   node: Node,
   caseId: string,
-  { summary, photoIds }: BodyOf<typeof contract.publishReport>,
+  { summary, photoIds, version }: BodyOf<typeof contract.publishReport>,
 ): Promise<void> {
   const { whole, reader } = await readOfficeCase(ctx, keys, node, caseId, true)
   const { county, id, shownArea } = await getReportRow(ctx, whole)
@@ -233,12 +245,9 @@ export async function publishSummary(
   const own = whole.rows.flatMap(({ answers }) => getAttachedFiles(answers)).map(({ fileId }) => fileId)
   const photos = await ctx.query(sql<{ fileId: string }>`
     select id as file_id from platform.file where id = any(${photoIds.filter((one) => own.includes(one))}::uuid[]) and media_type like 'image/%' order by created_at`)
-  await ctx.query(
-    update(
-      'reports.report',
-      { county, id },
-      { summary: redactForPublic(summary.trim()), photoIds: photos.map(({ fileId }) => fileId), ...deriveFileColumns(whole) },
-    ),
-  )
+  const next = { summary: redactForPublic(summary.trim()), photoIds: photos.map(({ fileId }) => fileId) }
+  const read = async () => publicContentOf(await getReportRow(ctx, whole))
+  await assertUnchanged(ctx, { key: `public report ${id}`, version, read, next })
+  await ctx.query(update('reports.report', { county, id }, { ...next, ...deriveFileColumns(whole) }))
   ctx.happened('reports.report.published', node, id)
 }

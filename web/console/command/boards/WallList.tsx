@@ -6,6 +6,7 @@ import { containsText } from '#search'
 import {
   describeBoard,
   pairingFields,
+  steeringConflictLabels,
   toPairing,
   toSettings,
   toSteeringValues,
@@ -114,6 +115,7 @@ function SteeringForm({ wall }: { wall: Wall }): ReactElement {
       draft={draft}
       action={steer}
       fields={fields}
+      conflictLabels={steeringConflictLabels()}
       submitLabel={t('walls.apply')}
       onSend={(values) => steer.run({ params, body: toSettings(values) })}
       onDone={() => toast(t('walls.applied'))}

@@ -92,7 +92,9 @@ function PlanForm({ planId, plan, onClose }: { planId: string; plan?: ResponsePl
   const toast = useToast()
   const params = { planId }
   const [save, remove] = [useAction(putResponsePlan), useAction(deleteResponsePlan)]
-  const restore = useAsyncAction((deleted: PlanContent) => call(putResponsePlan, { params, body: toBody(deleted) }))
+  const restore = useAsyncAction((deleted: PlanContent) =>
+    call(putResponsePlan, { params, body: { ...toBody(deleted), version: undefined } }),
+  )
   const draft = useDraft<PlanContent & { version?: number }>(
     `plan.${planId}`,
     plan ?? { name: '', category: 'FLOOD', condition: '', tasks: [emptyTask()] },
@@ -113,10 +115,9 @@ function PlanForm({ planId, plan, onClose }: { planId: string; plan?: ResponsePl
         category: { type: 'one of', options: incidentCategories, label: t('incidents.category') },
         condition: { type: 'text', longest: 500, lines: 2, wide: true, label: t('incidents.plans.condition') },
       }}
+      conflictLabels={{ tasks: { label: t('incidents.plans.tasks'), format: (list) => describeTasks({ tasks: list }).join('\n') } }}
       submitLabel={t('incidents.plans.save')}
-      onSend={(values) =>
-        save.run({ params, body: { ...toBody(values), ...(values.version !== undefined && { version: values.version }) } })
-      }
+      onSend={(values) => save.run({ params, body: { ...toBody(values), version: values.version } })}
       onDone={() => {
         toast(t('incidents.plans.saved'))
         onClose()

@@ -114,8 +114,7 @@ export function ShiftForm({ unitId, roster: { staff, shifts }, day, shift, onClo
   const t = useT()
   const toast = useToast()
   const action = useAction(putShift)
-  // The version is that from when the form opened, so that saving cannot overwrite a swap made meanwhile.
-  const [{ id: shiftId, version }] = useState(() => shift ?? { id: newId(), version: undefined })
+  const [shiftId] = useState(() => shift?.id ?? newId())
   /** The unit's own hours for a period, if it has such a shift. */
   function timesOf(period: ShiftPeriod) {
     const { start, end } = shifts.findLast((each) => each.period === period) ?? { start: usualHours[period][0], end: usualHours[period][1] }
@@ -133,12 +132,17 @@ export function ShiftForm({ unitId, roster: { staff, shifts }, day, shift, onClo
     leader: toValues([like?.leader], staff),
     phone: like?.phone ?? '',
     above: like?.above ?? '',
+    version: shift?.version,
   })
   const people = (name: 'officers' | 'deputy' | 'leader', label: string, maxCount: number) => {
     const field = (
       <PeopleField staff={staff} value={draft.value[name]} onChange={(values) => draft.change({ [name]: values.slice(-maxCount) })} />
     )
-    return { type: 'own', label, field } as const
+    const format = (values: string[]) =>
+      toPeople(values, staff)
+        .map((person) => person.name)
+        .join('、')
+    return { type: 'own', label, field, format } as const
   }
   return (
     <Form
@@ -165,7 +169,6 @@ export function ShiftForm({ unitId, roster: { staff, shifts }, day, shift, onClo
             officers: toPeople(officers, staff),
             deputy: toPeople(deputy, staff)[0] ?? null,
             leader: toPeople(leader, staff)[0] ?? { name: '' },
-            version,
           },
         })
       }

@@ -34,6 +34,16 @@ interface RuleFormProps {
 
 const newRule = { name: '', indicator: warningIndicators[0], scope: 'CHILDREN', threshold: 1, level: 'IV', isEnabled: true } as const
 
+const settingsOf = ({
+  name,
+  indicator,
+  scope,
+  threshold,
+  level,
+  unitId,
+  isEnabled,
+}: Omit<WarningRule, 'id' | 'unitName' | 'activeCount' | 'version'>) => ({ name, indicator, scope, threshold, level, unitId, isEnabled })
+
 export function RuleForm({ id, rule, owners, onClose }: RuleFormProps): ReactElement {
   const t = useT()
   const toast = useToast()
@@ -41,10 +51,7 @@ export function RuleForm({ id, rule, owners, onClose }: RuleFormProps): ReactEle
   const [save, remove, check] = [useAction(putWarningRule), useAction(deleteWarningRule), useAction(previewWarningRule)]
   const [preview, setPreview] = useState<ReturnsOf<typeof previewWarningRule> & { of: string }>()
   const [isDeleting, setDeleting] = useState(false)
-  const initial: Omit<WarningRule, 'id' | 'unitName' | 'activeCount' | 'version'> = rule ?? {
-    ...newRule,
-    unitId: post?.organisationId ?? '',
-  }
+  const initial = settingsOf(rule ?? { ...newRule, unitId: post?.organisationId ?? '' })
   const draft = useDraft(`warningRule.${id}`, { ...initial, version: rule?.version })
   const { name, indicator, scope, threshold, level, unitId, isEnabled, version } = draft.value
   const condition = { indicator, scope, threshold }

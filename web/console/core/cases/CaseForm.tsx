@@ -3,11 +3,12 @@ import { Button } from 'antd'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { validateAnswer, type Answers, getVisibleFields, type CompiledCondition, type Form, pickVisibleAnswers } from '#procedures'
 import type { Problem } from '../../../shared/client.ts'
+import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { revealPendingUpload } from '../../../shared/form/pendingUpload.ts'
 import { dropRemovedOptions } from '../../../shared/form/removedOptions.ts'
 import { scrollToError } from '../../../shared/focus.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
-import { useDraft } from '../../ui/field/draft.ts'
+import { type Draft, useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useSaveKey } from '../../ui/field/keyboard.ts'
 import { ProcedureField } from './ProcedureField.tsx'
@@ -27,6 +28,8 @@ interface CaseFormProps {
   organisationId?: string | undefined
   /** Initial answers, such as earlier answers that the user is correcting. */
   before?: Answers
+  /** Replaces `name` and `before` for a stored record with a version, so that a conflict with another user's edit is shown and merged. */
+  edit?: { draft: Draft<Answers>; labels: ConflictLabels<Answers> }
   children?: ReactNode
   /** Rendered after the questions. */
   last?: ReactNode
@@ -43,12 +46,14 @@ export function CaseForm({
   onClose,
   organisationId,
   before = {},
+  edit,
   children,
   last,
 }: CaseFormProps) {
   const t = useT()
   const localize = useLocalize()
-  const draft = useDraft<Answers>(`case.${name ?? 'new'}`, before, name === null ? Object.keys(form) : [])
+  const ownDraft = useDraft<Answers>(`case.${name ?? 'new'}`, before, name === null ? Object.keys(form) : [])
+  const draft = edit?.draft ?? ownDraft
   const answers = dropRemovedOptions(form, draft.value)
   const [submitted, setSubmitted] = useState(false)
   const formRef = useRef<HTMLFormElement>(null)
@@ -86,7 +91,9 @@ export function CaseForm({
         )
       })}
       {last}
-      <FormError problem={problem} except={['body.answers']} />
+      <EditConflict edit={draft} labels={edit?.labels ?? {}} problem={edit && problem}>
+        <FormError problem={problem} except={['body.answers']} />
+      </EditConflict>
       <div className="buttons">
         <Button type="primary" htmlType="submit" loading={busy}>
           {act}

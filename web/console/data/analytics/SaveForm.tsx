@@ -29,12 +29,13 @@ export function SaveForm({ analysisId, saved, title, question, onSaved, onLeave 
     audience,
     DASHBOARD: pins.includes('DASHBOARD'),
     SCREEN: pins.includes('SCREEN'),
+    version: saved?.version,
   })
   const saving = useAsyncAction(async (values: typeof draft.value) => {
     const params = { analysisId }
     const analysis = await call(putAnalysis, {
       params,
-      body: { title: values.title, audience: values.audience, question, version: saved?.version },
+      body: { title: values.title, audience: values.audience, question, version: values.version },
     })
     for (const target of pinTargets) await call(pinAnalysis, { params, body: { target, isPinned: values[target] } })
     return analysis

@@ -30,7 +30,10 @@ export function SavedAnalysesPage(): ReactElement {
   async function remove({ id, title, question, audience }: Analysis): Promise<void> {
     const params = { analysisId: id }
     await deleting.run({ params })
-    toast(t('analytics.deleted', { title }), () => void restoring.run({ params, body: { title, question, audience } }).catch(() => {}))
+    toast(
+      t('analytics.deleted', { title }),
+      () => void restoring.run({ params, body: { title, question, audience, version: undefined } }).catch(() => {}),
+    )
   }
   return (
     <ListPage

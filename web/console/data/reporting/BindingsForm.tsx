@@ -22,7 +22,7 @@ export function BindingsForm({
   onDone: () => void
 }): ReactElement {
   const t = useT()
-  const draft = useDraft(`reportForm.${formId}`, { title, level, columns })
+  const draft = useDraft(`reportForm.${formId}`, { title, level, columns, version })
   const saving = useAction(putForm)
   const complete = ({ binding, ...column }: FormColumn) => ({
     ...column,
@@ -56,9 +56,15 @@ export function BindingsForm({
         level: { type: 'one of', label: t('reporting.level'), options: unitDimensions },
         columns: { type: 'own', label: t('reporting.columns'), hint: t('reporting.columnsHint'), wide: true, field: editor },
       }}
+      conflictLabels={{
+        columns: {
+          label: t('reporting.columns'),
+          format: (list) => list.map(({ heading, kind }, n) => `${columnName(n)} ${heading} · ${t(columnKinds.words[kind])}`).join('\n'),
+        },
+      }}
       action={saving}
       submitLabel={t('reporting.saveForm')}
-      onSend={(values) => saving.run({ params: { formId }, body: { ...values, columns: values.columns.map(complete), version } })}
+      onSend={(values) => saving.run({ params: { formId }, body: { ...values, columns: values.columns.map(complete) } })}
       onDone={onDone}
       onLeave={onDone}
     />

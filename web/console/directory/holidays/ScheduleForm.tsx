@@ -3,9 +3,11 @@ import { Alert, Button, Input } from 'antd'
 import { useState } from 'react'
 import { putHolidaySchedule } from '#contract/directory/holidays'
 import { type HolidaySchedule, holidayScheduleProblems, parseHolidayNotice } from '#rules'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { type TranslationKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { refreshInstallation } from '../../../shared/installation.ts'
 import { useAction } from '../../../shared/query.ts'
+import { useFormValues } from '../../../shared/questions.ts'
 import { DayField } from '../../ui/field/DayField.tsx'
 import { Field } from '../../ui/field/Field.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -24,11 +26,18 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
   const t = useT()
   const localize = useLocalize()
   const saving = useAction(putHolidaySchedule)
-  const [draft, setDraft] = useState(initial)
-  const [versionAtStart] = useState(version)
+  const edit = useFormValues({ ...initial, version })
+  const { value: draft, change } = edit
   const [submitted, setSubmitted] = useState(false)
   const { year, source, holidays, workdays } = draft
-  const change = (part: Partial<HolidaySchedule>) => setDraft((before) => ({ ...before, ...part }))
+  const labels = {
+    source: t('holidays.source'),
+    holidays: {
+      label: t('holidays.daysOff'),
+      format: (list: Holidays) => list.map(({ name, from, until }) => `${name} ${from} – ${until}`).join('\n'),
+    },
+    workdays: t('holidays.workdays'),
+  }
   const isComplete = [source, ...holidays.flatMap(({ name, from, until }) => [name, from, until]), ...workdays].every(
     (value) => value.trim() !== '',
   )
@@ -37,8 +46,9 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
   async function save() {
     setSubmitted(true)
     if (problems.length > 0) return
-    await saving.run({ params: { organisationId, year: String(year) }, body: { source, holidays, workdays, version: versionAtStart } })
-    await refreshInstallation()
+    const body = { source, holidays, workdays, version: draft.version }
+    // The schedules are not a query, so they must be refreshed here after a conflict too.
+    await saving.run({ params: { organisationId, year: String(year) }, body }).finally(refreshInstallation)
     onClose()
   }
 
@@ -63,7 +73,9 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
           [...new Set(problems)].map((text) => (
             <Alert key={text} type="error" showIcon style={{ background: 'var(--surface)' }} title={text} />
           ))}
-        <FormError problem={saving.problem} />
+        <EditConflict edit={edit} labels={labels} problem={saving.problem}>
+          <FormError problem={saving.problem} />
+        </EditConflict>
         <div className="buttons">
           <Button type="primary" htmlType="submit" loading={saving.busy}>
             {t('holidays.save')}

@@ -2,6 +2,7 @@
 import { Button } from 'antd'
 import { type FormEvent, useState } from 'react'
 import { type Branch, type Group, useGroupForm, useGroups, useGroupSummary } from '../../../shared/directory/members/groups.ts'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -74,7 +75,9 @@ function GroupEditor({ branchId, branch, group, onClose }: GroupEditorProps) {
       <Fields value={value} change={change} error={error} fields={form.about} />
       <CheckboxChips label={t('shared.groups.members')} chosen={form.memberIds} options={form.people} onChange={form.setMemberIds} />
       <Fields value={value} change={change} error={error} fields={form.led} />
-      <FormError problem={problem} except={['body.name', 'body.leaderId']} />
+      <EditConflict {...form.conflict}>
+        <FormError problem={problem} except={['body.name', 'body.leaderId']} />
+      </EditConflict>
       {ending ? (
         <ConfirmPanel
           label={t('shared.groups.end')}

@@ -1,7 +1,7 @@
 /** Form for the 16 national data items of a member. If another user has saved a newer version, the form shows it before overwriting it. */
 import { Button } from 'antd'
 import { useState } from 'react'
-import { getMember, putMember } from '#contract/directory/members'
+import { getMember, putMember, revealIdentity } from '#contract/directory/members'
 import { call } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { PurposeNotice } from '../../../shared/portal/privacy/notice/PurposeNotice.tsx'
@@ -40,11 +40,13 @@ export function MemberForm({ branchId, memberId, saved, latest, onDone }: Member
         draft={draft}
         fields={fields}
         action={saving}
-        onSend={(input) => saving.run({ params, body: { ...input, identityNumber: input.identityNumber.toUpperCase() } })}
+        onSend={(input) =>
+          saving.run({ params, body: { ...input, identityNumber: input.identityNumber.toUpperCase(), version: input.version } })
+        }
         readAgain={async () => {
-          // The server returns masked numbers, so keep the typed ones.
-          const { identityNumber, phone } = draft.value
-          return toMemberFormValues(await call(getMember, { params }), { identityNumber, phone })
+          // The record has only masked numbers. Without the new ones, saving would undo the other user's change to them.
+          const member = await call(getMember, { params })
+          return toMemberFormValues(member, await call(revealIdentity, { params, purpose: t('console.reveal.editPurpose') }))
         }}
         onDone={({ activation }, { name }) => {
           toast(t('console.member.saved', { name }))

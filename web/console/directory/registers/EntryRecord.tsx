@@ -3,7 +3,7 @@ import { Button } from 'antd'
 import { Suspense, useState } from 'react'
 import { getEntry, putEntry } from '#contract/directory/registers'
 import type { Answers } from '#procedures'
-import { formatCaseAnswers } from '../../../shared/core/cases/caseAnswers.ts'
+import { formatCaseAnswer, formatCaseAnswers } from '../../../shared/core/cases/caseAnswers.ts'
 import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
@@ -14,6 +14,7 @@ import { CaseForm } from '../../core/cases/CaseForm.tsx'
 import { DayField } from '../../ui/field/DayField.tsx'
 import { Field } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { useDraft } from '../../ui/field/draft.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
@@ -114,11 +115,26 @@ export function EntryForm({ organisationId, register, entryId, before, onDone }:
   const t = useT()
   const toast = useToast()
   const saving = useAction(putEntry)
-  // Keep the version from when the form opened, so that saving cannot overwrite another user's edit.
-  const [original] = useState(before)
-  const [until, setUntil] = useState(before?.until ?? null)
+  const localize = useLocalize()
+  const form = fieldsOf(register)
+  // No register has a question named `entryUntil` or `version`.
+  const draft = useDraft<Answers>(`entry.${register.code}.${entryId}`, {
+    ...before?.answers,
+    entryUntil: before?.until ?? null,
+    version: before?.version,
+  })
+  const { entryUntil: until, version } = draft.value as { entryUntil: string | null; version: number | undefined }
+  const labels = Object.fromEntries(
+    Object.entries(form).map(([key, field]) => [
+      key,
+      {
+        label: localize(field.short ?? field.words),
+        format: (answer: Answers[string]) => (answer === undefined ? '' : formatCaseAnswer(field, answer, localize)),
+      },
+    ]),
+  )
   async function save(answers: Answers, clear: () => void) {
-    const body = { answers, until, ...(original === undefined ? {} : { version: original.version }) }
+    const body = { answers, until, version }
     try {
       await saving.run({ params: { organisationId, register: register.code, entryId }, body })
     } catch {
@@ -131,19 +147,19 @@ export function EntryForm({ organisationId, register, entryId, before, onDone }:
   }
   return (
     <CaseForm
-      form={fieldsOf(register)}
+      form={form}
       organisationId={organisationId}
-      name={`entry.${register.code}.${entryId}.${original?.version ?? 'new'}`}
-      before={original?.answers ?? {}}
+      name={null}
+      edit={{ draft, labels: { ...labels, entryUntil: t('console.registers.until') } }}
       act={t('console.save')}
       busy={saving.busy}
       problem={saving.problem}
       onSend={(answers, clear) => void save(answers, clear)}
-      {...(original === undefined ? {} : { onClose: onDone })}
+      {...(before === undefined ? {} : { onClose: onDone })}
       last={
-        original !== undefined && (
+        before !== undefined && (
           <Field label={t('console.registers.until')} hint={t('console.registers.untilHint')} wide>
-            <DayField value={until} onDay={setUntil} />
+            <DayField value={until} onDay={(day) => draft.change({ entryUntil: day })} />
           </Field>
         )
       }

@@ -2,6 +2,7 @@
 import { Button, Input } from 'antd'
 import { type FormEvent, type ReactElement, useState } from 'react'
 import { trimAsset, updateAsset } from '#contract/media/library'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { formatBytes } from '../../../shared/formatBytes.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { formatTimeMark, parseTimeMark } from '../../../shared/media/player/timeMarks.ts'
@@ -18,7 +19,7 @@ export function DetailsForm({ asset }: { asset: AssetDetail }): ReactElement {
   const t = useT()
   const toast = useToast()
   const saving = useAction(updateAsset)
-  const draft = useDraft(`asset.${asset.id}`, { title: asset.title, licenceEndsOn: asset.licenceEndsOn })
+  const draft = useDraft(`asset.${asset.id}`, { title: asset.title, licenceEndsOn: asset.licenceEndsOn, version: asset.detailsVersion })
   return (
     <div className="stack">
       <DescriptionList
@@ -52,13 +53,17 @@ export function TrimForm({ asset, seconds }: { asset: AssetDetail; seconds: numb
   const trimming = useAction(trimAsset)
   const originalSeconds = asset.originalSeconds ?? 0
   const saved = asset.trim ?? { start: 0, end: originalSeconds }
-  const [typed, setTyped] = useState<{ start?: string; end?: string }>({})
+  const draft = useDraft(`asset.trim.${asset.id}`, {
+    start: formatTrimMark(saved.start),
+    end: formatTrimMark(saved.end),
+    version: asset.trimVersion,
+  })
   const [isSubmitted, setSubmitted] = useState(false)
-  const secondsOf = (edge: 'start' | 'end') => (typed[edge] === undefined ? saved[edge] : parseTimeMark(typed[edge]))
+  const secondsOf = (edge: 'start' | 'end') => (draft.value[edge] === draft.saved[edge] ? saved[edge] : parseTimeMark(draft.value[edge]))
 
   function save(trim: AssetDetail['trim']): void {
-    trimming.run({ params: paramsOf(asset), body: { trim } }).then(
-      () => setTyped({}),
+    trimming.run({ params: paramsOf(asset), body: { trim, version: draft.value.version } }).then(
+      () => draft.clear(),
       () => {},
     )
   }
@@ -79,20 +84,23 @@ export function TrimForm({ asset, seconds }: { asset: AssetDetail; seconds: numb
             label={t(`mediaLibrary.trim.${edge}`)}
             error={isSubmitted && secondsOf(edge) === undefined ? t('mediaLibrary.trim.badTime') : undefined}
             hint={
-              <button type="button" className="text" onClick={() => setTyped({ ...typed, [edge]: formatTrimMark(saved.start + seconds) })}>
+              <button type="button" className="text" onClick={() => draft.change({ [edge]: formatTrimMark(saved.start + seconds) })}>
                 {t('mediaLibrary.trim.useCurrent')}
               </button>
             }
           >
-            <Input
-              value={typed[edge] ?? formatTrimMark(saved[edge])}
-              onChange={({ target }) => setTyped({ ...typed, [edge]: target.value })}
-            />
+            <Input value={draft.value[edge]} onChange={({ target }) => draft.change({ [edge]: target.value })} />
           </Field>
         ))}
       </fieldset>
       <p className="quiet">{t('mediaLibrary.trim.hint', { length: formatTimeMark(originalSeconds) })}</p>
-      <FormError problem={trimming.problem} />
+      <EditConflict
+        edit={draft}
+        labels={{ start: t('mediaLibrary.trim.start'), end: t('mediaLibrary.trim.end') }}
+        problem={trimming.problem}
+      >
+        <FormError problem={trimming.problem} />
+      </EditConflict>
       <div className="buttons">
         <Button type="primary" htmlType="submit" loading={trimming.busy}>
           {t('mediaLibrary.trim.submit')}

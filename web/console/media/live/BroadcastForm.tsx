@@ -1,8 +1,7 @@
 /** Announces or changes a broadcast. */
 import { Button } from 'antd'
 import type { ReactElement } from 'react'
-import { broadcastAudiences, getBroadcast, putBroadcast } from '#contract/media/live'
-import { call } from '../../../shared/client.ts'
+import { broadcastAudiences, putBroadcast } from '#contract/media/live'
 import { useFileUpload } from '../../../shared/core/cases/useFileUpload.ts'
 import { dayOf, endAt, momentAt, timeOf } from '../../../shared/dates.ts'
 import { useT } from '../../../shared/i18n.ts'
@@ -63,7 +62,9 @@ export function BroadcastForm({ params, before, onDone, onLeave }: BroadcastForm
       onSend={({ day, from, until, ...rest }) =>
         saving.run({ params, body: { ...rest, startsAt: momentAt(day, from), endsAt: endAt(day, from, until) } })
       }
-      readAgain={async () => valuesOf(await call(getBroadcast, { params: { broadcastId: params.broadcastId } }))}
+      conflictLabels={{
+        standbyFileId: { label: t('live.standby.label'), format: (id) => (id === null ? '' : t('formFields.conflict.changed')) },
+      }}
       onDone={onDone}
       onLeave={onLeave}
     >

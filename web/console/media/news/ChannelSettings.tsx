@@ -26,7 +26,7 @@ export function ChannelSettings({ organisationId }: { organisationId: string }) 
   return (
     <div className="page reading">
       <QueryBoundary request={request}>
-        {({ items }) => (
+        {({ items, version }) => (
           <section className="card">
             <h2>{t('newsroom.channels.builtIn')}</h2>
             <p className="chips">
@@ -39,7 +39,7 @@ export function ChannelSettings({ organisationId }: { organisationId: string }) 
                 ))}
             </p>
             <h2>{t('newsroom.channels.own')}</h2>
-            <OwnChannelsForm organisationId={organisationId} saved={items.filter(({ isBuiltIn }) => !isBuiltIn)} />
+            <OwnChannelsForm organisationId={organisationId} saved={items.filter(({ isBuiltIn }) => !isBuiltIn)} version={version} />
           </section>
         )}
       </QueryBoundary>
@@ -48,20 +48,27 @@ export function ChannelSettings({ organisationId }: { organisationId: string }) 
   )
 }
 
-function OwnChannelsForm({ organisationId, saved }: { organisationId: string; saved: Channels }) {
+function OwnChannelsForm({ organisationId, saved, version }: { organisationId: string; saved: Channels; version: number }) {
   const t = useT()
   const toast = useToast()
   const action = useAction(putOwnChannels)
   const draft = useDraft(`channels.${organisationId}`, {
     channels: saved.map(({ id, name, isHidden }) => ({ id, name: name.zh, isHidden })),
+    version,
   })
   const { channels } = draft.value
-  const rows = createRowEditor(channels, (next) => draft.set({ channels: next }))
+  const rows = createRowEditor(channels, (next) => draft.change({ channels: next }))
   return (
     <Form
       label={t('newsroom.channels.own')}
       draft={draft}
       fields={[]}
+      conflictLabels={{
+        channels: {
+          label: t('newsroom.channels.own'),
+          format: (list) => list.map(({ name, isHidden }) => (isHidden ? `${name} · ${t('newsroom.channels.hide')}` : name)).join('\n'),
+        },
+      }}
       ready={draft.changed}
       action={action}
       submitLabel={t('newsroom.channels.save')}

@@ -82,21 +82,30 @@ function SlotForm({ params, slot, onDone }: SlotFormProps): ReactElement {
   const t = useT()
   const toast = useToast()
   const [saving, removal] = [useAction(putSlot), useAction(deleteSlot)]
-  const saved = { filmId: slot?.filmId ?? '', title: slot?.title ?? '', weekday: String(slot?.weekday ?? 1), time: slot?.time ?? '19:30' }
+  const saved = {
+    film: { filmId: slot?.filmId ?? '', title: slot?.title ?? '' },
+    weekday: String(slot?.weekday ?? 1),
+    time: slot?.time ?? '19:30',
+    version: slot?.version,
+  }
   const draft = useDraft(`slot.${params.slotId}`, saved)
-  const save = ({ filmId, weekday, time }: typeof saved) => saving.run({ params, body: { filmId, weekday: Number(weekday), time } })
+  const save = ({ film: { filmId }, weekday, time, version }: typeof saved) =>
+    saving.run({ params, body: { filmId, weekday: Number(weekday), time, version } })
   async function remove(): Promise<void> {
     await removal.run({ params })
-    toast(t('terminals.schedule.deleted'), () => void save(saved).catch((error: unknown) => toast((error as Error).message)))
+    toast(
+      t('terminals.schedule.deleted'),
+      () => void save({ ...saved, version: undefined }).catch((error: unknown) => toast((error as Error).message)),
+    )
     onDone()
   }
-  const filmField = <FilmField organisationId={params.organisationId} film={draft.value} onFilm={draft.change} />
+  const filmField = <FilmField organisationId={params.organisationId} film={draft.value.film} onFilm={(film) => draft.change({ film })} />
   return (
     <Form
       draft={draft}
       action={saving}
       fields={{
-        filmId: { type: 'own', wide: true, label: t('terminals.schedule.film'), field: filmField },
+        film: { type: 'own', wide: true, label: t('terminals.schedule.film'), field: filmField, sentAs: 'filmId' },
         weekday: {
           type: 'one of',
           label: t('terminals.schedule.weekday'),

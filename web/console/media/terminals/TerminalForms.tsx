@@ -66,7 +66,7 @@ export function TerminalActions({ terminal }: { terminal: Terminal }): ReactElem
   const params = { organisationId: terminal.organisationId, terminalId: terminal.id }
   const [repair, rename, unpair] = [useAction(recordRepair), useAction(renameTerminal), useAction(unpairTerminal)]
   const repairDraft = useDraft(`terminal.repair.${terminal.id}`, { note: '' })
-  const nameDraft = useDraft(`terminal.name.${terminal.id}`, { name: terminal.name })
+  const nameDraft = useDraft(`terminal.name.${terminal.id}`, { name: terminal.name, version: terminal.nameVersion })
   const back = () => setStep(undefined)
   if (step === 'rename')
     return (

@@ -20,7 +20,7 @@ export function PartnerRecord({ params, partner, onClose }: Props) {
   const [mode, setMode] = useState<'change' | 'revoke' | null>(partner ? null : 'change')
   const [keys, setKeys] = useState<ReturnsOf<typeof putPartner>['keys']>(null)
   const { name = '', kind = 'DEPARTMENT', webhook = '', version }: Partial<Partner> = partner ?? {}
-  const draft = useDraft(`partner.${params.partnerId}`, { name, kind, webhook, renew: false })
+  const draft = useDraft(`partner.${params.partnerId}`, { name, kind, webhook, renew: false, version })
   const [putting, revoking] = [useAction(putPartner), useAction(revokePartner)]
   const back = () => setMode(null)
   if (keys !== null)
@@ -56,7 +56,7 @@ export function PartnerRecord({ params, partner, onClose }: Props) {
         follows={[t(`console.partners.may.${draft.value.kind}`)]}
         action={putting}
         submitLabel={t('console.save')}
-        onSend={async (answers) => setKeys((await putting.run({ params, body: { ...answers, version } })).keys)}
+        onSend={async (body) => setKeys((await putting.run({ params, body })).keys)}
         onDone={back}
         onLeave={partner ? back : onClose}
       />

@@ -13,6 +13,7 @@ import { callForFile } from '../../../shared/client.ts'
 import { formatDate } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
 import { useAction, useOperation } from '../../../shared/query.ts'
@@ -24,6 +25,7 @@ import { RevealReporter } from '../../core/cases/RevealReporter.tsx'
 import { Field } from '../../ui/field/Field.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { useDraft } from '../../ui/field/draft.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
@@ -151,18 +153,34 @@ function PublishForm({ params, report: { row, story, centre } }: PartProps) {
   const t = useT()
   const toast = useToast()
   const publishing = useAction(publishReport)
-  const { summary: publishedSummary = '', photoIds: published = [] } = centre ?? {}
-  const [summary, setSummary] = useState(publishedSummary || redactForPublic(row.words))
-  const [photos, setPhotos] = useState(published)
+  const { summary: publishedSummary = '', photoIds: published = [], publicVersion } = centre ?? {}
+  const isPublic = publishedSummary !== '' || published.length > 0
+  const draft = useDraft(`report.public.${params.caseId}`, {
+    isPublic,
+    summary: publishedSummary || redactForPublic(row.words),
+    photos: published,
+    version: publicVersion,
+  })
+  const { summary, photos, version } = draft.value
   const options = (['before', 'after'] as const).flatMap((side) =>
     story[side]
       .filter(({ mediaType }) => mediaType.startsWith('image/'))
       .map(({ fileId }, n) => ({ value: fileId, label: `${t(`reports.side.${side}`)} ${t('reports.photos.one', { n: n + 1 })}` })),
   )
-  const isPublic = publishedSummary !== '' || published.length > 0
+  const labels = {
+    isPublic: t('reports.public.is'),
+    summary: t('reports.public.summary'),
+    photos: {
+      label: t('reports.public.photos'),
+      format: (ids: string[]) => options.flatMap(({ value, label }) => (ids.includes(value) ? [label] : [])).join('\n'),
+    },
+  }
   const publish = (body: { summary: string; photoIds: string[] }) =>
-    void publishing.run({ params, body }).then(
-      () => toast(t('reports.public.saved')),
+    void publishing.run({ params, body: { ...body, version } }).then(
+      () => {
+        draft.clear()
+        toast(t('reports.public.saved'))
+      },
       () => {},
     )
   return (
@@ -170,14 +188,16 @@ function PublishForm({ params, report: { row, story, centre } }: PartProps) {
       <summary>{t(isPublic ? 'reports.public.is' : 'reports.public.not')}</summary>
       <div className="member-form">
         <Field label={t('reports.public.summary')} wide>
-          <Input.TextArea value={summary} maxLength={200} onChange={({ target }) => setSummary(target.value)} />
+          <Input.TextArea value={summary} maxLength={200} onChange={({ target }) => draft.change({ summary: target.value })} />
         </Field>
         {options.length > 0 && (
           <Field label={t('reports.public.photos')} wide>
-            <Checkbox.Group options={options} value={photos} onChange={setPhotos} />
+            <Checkbox.Group options={options} value={photos} onChange={(chosen) => draft.change({ photos: chosen })} />
           </Field>
         )}
-        <FormError problem={publishing.problem} />
+        <EditConflict edit={draft} labels={labels} problem={publishing.problem}>
+          <FormError problem={publishing.problem} />
+        </EditConflict>
         <div className="buttons">
           <Button loading={publishing.busy} onClick={() => publish({ summary, photoIds: photos })}>
             {t('reports.public.show')}

@@ -20,7 +20,8 @@ import {
   type HandlingUnit,
   handlingUnits,
 } from '#procedures/reports'
-import { type TranslationKey, useT } from '../../../shared/i18n.ts'
+import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
+import { translate, type TranslationKey, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { reportCategoryName } from '../../../shared/public-services/reports/marks.ts'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
@@ -36,23 +37,27 @@ type RuleVersions = ReturnsOf<typeof getBook>
 export function RoutingRulesPage({ organisationId }: { organisationId: string }) {
   return (
     <QueryBoundary request={useOperation(getBook, { params: { organisationId } })}>
-      {(books) => <RoutingRulesEditor key={books.versions[0]?.version} organisationId={organisationId} books={books} />}
+      {(books) => <RoutingRulesEditor organisationId={organisationId} books={books} />}
     </QueryBoundary>
   )
 }
 
 function RoutingRulesEditor({ organisationId, books: { versions, mayPublish } }: { organisationId: string; books: RuleVersions }) {
   const t = useT()
-  const version = versions[0]?.version ?? 0
-  const draft = useDraft(`book.${organisationId}.${version}`, versions[0]?.book as ReportRoutingRules)
-  const book = draft.value
-  const [from, setFrom] = useState(String(version))
+  const draft = useDraft(`book.${organisationId}`, { ...(versions[0]?.book as ReportRoutingRules), version: versions[0]?.version ?? 0 })
+  const { version, ...book } = draft.value
+  const [from, setFrom] = useState<string>()
   const [trial, setTrial] = useState<ReturnsOf<typeof putBook>>()
   const putting = useAction(putBook)
   const send = (isTrial: boolean) =>
     void putting
       .run({ params: { organisationId }, body: { book, version, trial: isTrial } })
-      .then(isTrial ? setTrial : () => draft.clear(), () => {})
+      .then(isTrial ? setTrial : reset, () => setTrial(undefined))
+  function reset() {
+    draft.clear()
+    setTrial(undefined)
+    setFrom(undefined)
+  }
   function change(part: Partial<ReportRoutingRules>) {
     setTrial(undefined)
     draft.change(part)
@@ -60,13 +65,14 @@ function RoutingRulesEditor({ organisationId, books: { versions, mayPublish } }:
   const routeColumns = useRouteColumns({ book, change })
   const termColumns = useTermColumns({ book, change })
   const unitName = (unit: string) => t(handlingUnits[unit as HandlingUnit])
+  const conflictLabels = useConflictLabels()
   const findVersion = (n: string | undefined) => versions.find((one) => String(one.version) === n)
   return (
     <div className="stack">
       <div className="buttons">
         <NativeSelect
           aria-label={t('reports.book.versions')}
-          value={from}
+          value={from ?? String(version)}
           options={versions.map((one) => String(one.version))}
           nameOf={(n) => (n === '0' ? t('reports.book.usual') : t('reports.book.version', findVersion(n)))}
           onChoose={(n = '0') => {
@@ -87,7 +93,9 @@ function RoutingRulesEditor({ organisationId, books: { versions, mayPublish } }:
           <span className="quiet">{t('reports.book.whose')}</span>
         )}
       </div>
-      <FormError problem={putting.problem} />
+      <EditConflict edit={draft} labels={conflictLabels} problem={putting.problem}>
+        <FormError problem={putting.problem} />
+      </EditConflict>
       {trial !== undefined && (
         <div className="card" role="status">
           <b>{t('reports.book.tried', trial)}</b>
@@ -140,12 +148,28 @@ const categoryOptions = Object.keys(categoryGroups).flatMap((group) => [
   ...categories.flatMap(({ code }) => (code.startsWith(group) ? [code] : [])),
 ])
 
+const kindName = (code: string) =>
+  categoryGroups[code] === undefined ? reportCategoryName(code) : translate('reports.book.group', { name: translate(categoryGroups[code]) })
+
+function useConflictLabels(): ConflictLabels<ReportRoutingRules> {
+  const t = useT()
+  const formatRoute = ({ category, unit }: ReportRoute, n: number) =>
+    `${n + 1}. ${category === '' ? t('reports.anyCategory') : kindName(category)} → ${t(handlingUnits[unit as HandlingUnit])}`
+  const formatTerm = ({ code, time, timeIn, opens, closes, ended }: CategorySettings) =>
+    [reportCategoryName(code), `${time} ${t(timeUnits[timeIn])}`, opens, closes, ended && t('reports.book.ended')]
+      .filter(Boolean)
+      .join(' · ')
+  return {
+    routes: { label: t('reports.book.routes'), format: (routes) => routes.map(formatRoute).join('\n') },
+    terms: { label: t('reports.book.terms'), format: (terms) => terms.map(formatTerm).join('\n') },
+    barred: { label: t('reports.book.barred'), format: (codes) => codes.map((code) => reportCategoryName(code)).join('\n') },
+  }
+}
+
 function useRouteColumns({ book: { routes }, change }: PartProps): Column<ReportRoute & { n: number }>[] {
   const t = useT()
   const set = (n: number, part: Partial<ReportRoute>) =>
     change({ routes: routes.map((rule, i) => (i === n ? { ...rule, ...part } : rule)) })
-  const kindName = (code: string) =>
-    categoryGroups[code] === undefined ? reportCategoryName(code) : t('reports.book.group', { name: t(categoryGroups[code]) })
   const [place, kind, ground, unit] = [t('reports.place'), t('reports.category'), t('reports.book.ownership'), t('reports.unit')]
   return [
     { key: 'n', title: t('reports.book.row'), number: true, cell: ({ n }) => n + 1 },

@@ -4,6 +4,7 @@ import { listWalls, pairWall, steerWall, unpairWall, type Wall } from '#contract
 import {
   describeBoard,
   pairingFields,
+  steeringConflictLabels,
   toPairing,
   toSettings,
   toSteeringValues,
@@ -118,6 +119,7 @@ function SteeringSheet({ wall, onClose }: { wall: Wall; onClose: () => void }): 
       busy={busy}
       problem={problem}
       fields={fields}
+      conflictLabels={steeringConflictLabels()}
       answers={answers}
       onSend={() => run({ params: { wallId: wall.id }, body: toSettings(answers.value) })}
       onClose={onClose}

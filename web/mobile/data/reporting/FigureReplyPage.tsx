@@ -4,6 +4,7 @@ import { formatPeriod } from '#contract/data/figures'
 import { getOwnReply, putOwnReply } from '#contract/data/reporting'
 import type { ReturnsOf } from '#contract/operation'
 import { formatDate } from '../../../shared/dates.ts'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFormValues } from '../../../shared/questions.ts'
@@ -35,20 +36,32 @@ export function FigureReplyPage({ organisationId, requestId }: Params): ReactEle
   )
 }
 
-function ReplyForm({ params, reply: { request, values } }: { params: Params; reply: ReturnsOf<typeof getOwnReply> }): ReactElement {
+function ReplyForm({
+  params,
+  reply: { request, values, version },
+}: {
+  params: Params
+  reply: ReturnsOf<typeof getOwnReply>
+}): ReactElement {
   const t = useT()
   const language = useLanguage()
   const { title, requesterName, period, dueOn, asked, computed, acceptsReplies } = request
-  const form = useFormValues<Record<string, string>>(() =>
-    Object.fromEntries(asked.map((_, n) => [`figure${n}`, String(values?.[n] ?? '')])),
-  )
+  const form = useFormValues<Record<string, string>>({
+    ...Object.fromEntries(asked.map((_, n) => [`figure${n}`, String(values?.[n] ?? '')])),
+    version: String(version),
+  })
+  const fields = Object.fromEntries(asked.map((label, n) => [`figure${n}`, { type: 'text', label, longest: 20 } as const]))
+  const readVersion = Number(form.value['version'])
   const [wasSubmitted, setSubmitted] = useState(false)
   const saving = useAction(putOwnReply)
   const amounts = asked.map((_, n) => parseAmount(form.value[`figure${n}`] ?? ''))
+  const isSent = values?.join() === amounts.join()
+  // The form stays open after saving, so a correction starts from the new version.
+  if (isSent && readVersion !== version) form.rebase(form.saved, form.saved)
   function submit(event: FormEvent): void {
     event.preventDefault()
     setSubmitted(true)
-    if (amounts.every((each) => each !== undefined)) saving.run({ params, body: { values: amounts } }).catch(() => {})
+    if (amounts.every((each) => each !== undefined)) saving.run({ params, body: { values: amounts, version: readVersion } }).catch(() => {})
   }
   return (
     <form onSubmit={submit} noValidate>
@@ -62,11 +75,13 @@ function ReplyForm({ params, reply: { request, values } }: { params: Params; rep
       <section className="card">
         <Fields
           {...form}
-          fields={Object.fromEntries(asked.map((label, n) => [`figure${n}`, { type: 'text', label, longest: 20 } as const]))}
+          fields={fields}
           error={(name) => (wasSubmitted && parseAmount(form.value[name] ?? '') === undefined ? t('figureReply.notANumber') : undefined)}
         />
-        <ErrorMessage problem={saving.problem} />
-        {values?.join() === amounts.join() && <p role="status">{t('figureReply.sent')}</p>}
+        <EditConflict edit={form} labels={fields} problem={saving.problem}>
+          <ErrorMessage problem={saving.problem} />
+        </EditConflict>
+        {isSent && <p role="status">{t('figureReply.sent')}</p>}
         {!acceptsReplies && <p className="note">{t('figureReply.closed')}</p>}
         <button type="submit" className="button" disabled={saving.busy || !acceptsReplies}>
           {t(values === null ? 'figureReply.submit' : 'figureReply.correct')}

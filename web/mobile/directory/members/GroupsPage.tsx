@@ -1,6 +1,7 @@
 /** Party groups page (党小组): the secretary edits each group's name, members and leader. */
 import { type FormEvent, useState } from 'react'
 import { type Branch, type Group, useGroupForm, useGroups, useGroupSummary } from '../../../shared/directory/members/groups.ts'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
@@ -129,7 +130,9 @@ function GroupForm({ organisationId, branch, group, onClose }: GroupFormProps) {
           onChange={form.setMemberIds}
         />
         <Fields value={value} change={change} error={error} fields={form.led} />
-        <ErrorMessage problem={problem} except={['body.name', 'body.memberIds', 'body.leaderId']} />
+        <EditConflict {...form.conflict}>
+          <ErrorMessage problem={problem} except={['body.name', 'body.memberIds', 'body.leaderId']} />
+        </EditConflict>
         <button type="submit" className="button wide" disabled={busy}>
           {t('shared.groups.save')}
         </button>

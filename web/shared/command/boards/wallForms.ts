@@ -4,6 +4,7 @@ import { type Alarm, incidentLevels } from '#contract/command/alarms'
 import { type BoardKey, boardKeys, getBoard, listBoardAlarms } from '#contract/command/boards'
 import { rotationSeconds, type Wall, type WallSettings } from '#contract/command/walls'
 import { formatTimestamp } from '../../dates.ts'
+import type { ConflictLabels } from '../../form/EditConflict.tsx'
 import { translate as t } from '../../i18n.ts'
 import { platformOrigin } from '../../origin.ts'
 import { useOperation } from '../../query.ts'
@@ -30,24 +31,42 @@ export const toPairing = ({ code, name }: { code: string; name: string }): { cod
 const describeAlarm = ({ isDrill, areaName, title, level, since }: Alarm): string =>
   [isDrill && t('walls.drill'), areaName, t(title), t(incidentLevels.words[level]), formatTimestamp(since)].filter(Boolean).join(' ')
 
-export type SteeringValues = Record<'name' | 'seconds' | 'areaCode' | 'focusId', string> & { board: BoardKey | ''; playlist: BoardKey[] }
+export type SteeringValues = Record<'name' | 'seconds' | 'areaCode' | 'focusId', string> & {
+  board: BoardKey | ''
+  playlist: BoardKey[]
+  version: number
+}
 
-export const toSteeringValues = ({ name, board, playlist, seconds, areaCode, focusId }: Wall): SteeringValues => ({
+export const toSteeringValues = ({ name, board, playlist, seconds, areaCode, focusId, version }: Wall): SteeringValues => ({
   name,
   board: board ?? '',
   playlist,
   seconds: String(seconds),
   areaCode: areaCode ?? '',
   focusId: focusId ?? '',
+  version,
 })
 
-export const toSettings = ({ name, board, playlist, seconds, areaCode, focusId }: SteeringValues): WallSettings => ({
+export const toSettings = ({
+  name,
+  board,
+  playlist,
+  seconds,
+  areaCode,
+  focusId,
+  version,
+}: SteeringValues): WallSettings & { version: number } => ({
   name,
   board: board || null,
   playlist,
   seconds: Number(seconds),
   areaCode: areaCode || null,
   focusId: focusId || null,
+  version,
+})
+
+export const steeringConflictLabels = (): ConflictLabels<SteeringValues> => ({
+  playlist: { label: t('walls.playlist'), format: (keys) => keys.map((key) => t(boardKeys.words[key])).join('\n') },
 })
 
 /** The properties of the app's own multiple choice. */

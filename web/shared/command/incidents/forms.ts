@@ -114,7 +114,7 @@ export const reportForm = (): FormDefinition => ({
   },
 })
 
-export const describeTasks = ({ tasks }: ResponsePlan): string[] =>
+export const describeTasks = ({ tasks }: Pick<ResponsePlan, 'tasks'>): string[] =>
   tasks.map(({ unit, unitName, task }) => `${unitName ?? t(localUnits.words[unit as (typeof localUnits)[number]])}：${task}`)
 
 /** @param choices the plans, and the incidents that this one can be merged into */

@@ -2,7 +2,6 @@
 import { useState } from 'react'
 import { listGroups, putGroup } from '#contract/directory/groups'
 import type { ReturnsOf } from '#contract/operation'
-import { call, type Problem } from '../../client.ts'
 import { newId } from '../../device.ts'
 import { useLocalize, useT } from '../../i18n.ts'
 import { optionsFrom, type Questions, useFormValues } from '../../questions.ts'
@@ -46,26 +45,26 @@ export function useGroupForm(organisationId: string, branch: Branch, group: Grou
   const defaultName = numbers
     .map((number) => t('shared.groups.usual', { number }))
     .find((each) => !branch.items.some((known) => known.name === each))
-  const idsIn = ({ people }: Pick<Branch, 'people'>) => people.filter((person) => person.groupId === groupId).map(({ id }) => id)
-  const { value: typed, change } = useFormValues(() => ({
-    name: group?.name ?? defaultName ?? '',
-    memberIds: idsIn(branch),
-    leaderId: group?.leaderId ?? '',
-    version: group?.version,
-  }))
+  const stored = branch.items.find(({ id }) => id === groupId) ?? group
+  const edit = useFormValues({
+    name: stored?.name ?? defaultName ?? '',
+    memberIds: branch.people.filter((person) => person.groupId === groupId).map(({ id }) => id),
+    leaderId: stored?.leaderId ?? '',
+    version: stored?.version,
+  })
+  const { value: typed, change } = edit
   const { name, memberIds, version } = typed
   const leaderId = memberIds.includes(typed.leaderId) ? typed.leaderId : ''
-  /** After a version conflict, loads the current group into the form. The conflict message stays visible. */
-  async function reloadGroup() {
-    const { items, people } = await call(listGroups, { params: { organisationId } })
-    const current = items.find(({ id }) => id === groupId)
-    change({ name: current?.name ?? name, memberIds: idsIn({ people }), leaderId: current?.leaderId ?? '', version: current?.version })
+  const nameOf = (id: string) => names.get(id) ?? ''
+  const labels = {
+    name: t('shared.groups.name'),
+    memberIds: { label: t('shared.groups.members'), format: (ids: string[]) => ids.map(nameOf).join(t('shared.confirmers.and')) },
+    leaderId: { label: t('shared.groups.leader'), format: nameOf },
   }
   const put = (ended: boolean) =>
     void saveAction
       .run({ params: { organisationId, groupId }, body: { name, memberIds, leaderId: leaderId || null, ended, version } })
-      .then(onDone, ({ code }: Problem) => (code === 'STALE_VERSION' ? reloadGroup() : undefined))
-      .catch(() => {})
+      .then(onDone, () => {})
   return {
     value: { ...typed, leaderId },
     change,
@@ -90,6 +89,8 @@ export function useGroupForm(organisationId: string, branch: Branch, group: Grou
     }),
     save: () => put(false),
     end: () => put(true),
+    /** The props of `EditConflict`. */
+    conflict: { edit, labels, problem: saveAction.problem },
     busy: saveAction.busy,
     problem: saveAction.problem,
   }

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listCases, openCase } from '#contract/core/cases'
 import { listAnswering } from '#contract/directory/agencies'
 import { getArea, listChildAreas, searchAreas } from '#contract/directory/areas'
-import { type AreaChange, previewAreaChange, putArea, putAreaChange } from '#contract/directory/directory'
+import { type AreaChange, getServedArea, previewAreaChange, putArea, putAreaChange, putServedBounds } from '#contract/directory/directory'
 import { getOrganisation } from '#contract/directory/organisations'
 import { listEntries, putEntry } from '#contract/directory/registers'
 import { getElectionOutlook } from '#contract/membership/elections'
@@ -19,6 +19,7 @@ import { areaChangeRequest, changeArea } from '../../../../test/drivers/areas.ts
 import { dispatchStep, reportIncident, takeStep } from '../../../../test/drivers/incidents.ts'
 import { importFile, undoFile } from '../../../../test/drivers/importFile.ts'
 import { submitTestReport } from '../../../../test/drivers/reporting.ts'
+import { expectNoLostUpdate } from '../../../../test/drivers/versions.ts'
 import { county, openCountyApp } from '../../../../test/fixtures/county.ts'
 import { deskAt } from '../../../../test/fixtures/offices.ts'
 import { createApplicant } from '../../../../test/simulations/counterSimulation.ts'
@@ -219,4 +220,25 @@ test('an import finds organisations and agencies under their former names', asyn
 test('the preview of a village that becomes a community names the organisations that stay rural', async () => {
   const { effects } = await preview({ kind: 'CONVERT', areaCode: east, name: '东塘社区', newCode: '430121090003' })
   expect(effects.map(({ zh }) => zh).join()).toMatch(/东塘村党支部.*所属领域仍为“农村”/)
+})
+
+test('an area name that is based on an old version is refused', async () => {
+  const [params, areaCode] = [{ organisationId: topId }, '430121191000']
+  await admin.call(putArea, { params, body: { areaCode, name: '白石镇', isNew: true } })
+  await expectNoLostUpdate({
+    readVersion: async () => (await readArea(areaCode)).nameVersion,
+    save: (which, version) =>
+      admin.ask(putArea, { params, body: { areaCode, name: which === 0 ? '红石镇' : '青石镇', isNew: false, version } }),
+  })
+})
+
+test('bounds that are based on an old version are refused', async () => {
+  await expectNoLostUpdate({
+    readVersion: async () => (await admin.call(getServedArea)).area?.boundsVersion,
+    save: (which, version) =>
+      admin.ask(putServedBounds, {
+        params: { organisationId: topId },
+        body: { west: 111 + which, east: 114, south: 27, north: 29, version },
+      }),
+  })
 })

@@ -10,6 +10,7 @@ import { getMediaFile, getPlayback } from '#contract/media/playback'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { randomUUID } from 'node:crypto'
 import { runFfmpeg, testSignal, uploadAsset } from '../../../../test/drivers/media.ts'
+import { expectNoLostUpdate } from '../../../../test/drivers/versions.ts'
 import { runQueuedJobs } from '../../../../test/harness/passTime.ts'
 import { hasFfmpeg } from './ffmpeg.ts'
 import { transcode } from './ladder.ts'
@@ -114,6 +115,16 @@ describe.skipIf(!hasFfmpeg())('transcoding', { timeout: 240_000 }, () => {
     const { id, failure } = await uploadAsset(testApp, editor, county, file)
     expect(failure?.zh).toContain(reason)
     expect((await editor.refusal(getPlayback, { params: { assetId: id } })).code).toBe('WRONG_STATE')
+  })
+
+  test('a trim that is based on an old version is refused', async () => {
+    const { id } = await upload(`${testSignal(4)} -pix_fmt yuv420p short-cut.mp4`)
+    await expectNoLostUpdate({
+      readVersion: async () => (await reload(id)).trimVersion,
+      save: (which, version) =>
+        editor.ask(contract.trimAsset, { params: paramsOf(id), body: { trim: { start: which + 0.3, end: 3.1 }, version } }),
+    })
+    await runQueuedJobs(testApp.app, 'library.transcode')
   })
 
   test('trimming moves the captions, can be undone, and a dubbed track must fit', async () => {

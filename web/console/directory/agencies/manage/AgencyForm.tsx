@@ -61,6 +61,9 @@ export function AgencyForm({ organisationId, id, area, agency, onClose }: Agency
         hours: { type: 'text', label: t('directory.hours'), longest: 200, wide: true },
         matters: { type: 'own', label: t('directory.matters'), hint: t('directory.mattersHint'), field: mattersSelect, wide: true },
       }}
+      conflictLabels={{
+        matters: { label: t('directory.matters'), format: (list) => list.map((each) => t(matters.words[each])).join('\n') },
+      }}
       ready={draft.value.name.trim() !== ''}
       action={saving}
       onSend={({ area: chosen, ...details }) =>

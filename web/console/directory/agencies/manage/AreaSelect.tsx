@@ -16,7 +16,11 @@ export function AreaSelect({ within, ...props }: { within: string } & SelectProp
       {...props}
       labelInValue
       showSearch={{ filterOption: false, onSearch: setSearch }}
-      options={found.map(({ code, shortName, trail }) => ({ value: code, label: `${trail.at(-1)?.name ?? ''} ${shortName}`.trim() }))}
+      options={found.map(({ code, shortName, trail, nameVersion }) => ({
+        value: code,
+        nameVersion,
+        label: `${trail.at(-1)?.name ?? ''} ${shortName}`.trim(),
+      }))}
       notFoundContent={t('directory.areaHint')}
     />
   )

@@ -1,7 +1,8 @@
 /** Corrects an organisation's area, sector and founding date. */
+import { getArea } from '#contract/directory/areas'
 import { putBasics, sectors } from '#contract/directory/organisations'
 import { useT } from '../../../../shared/i18n.ts'
-import { useAction } from '../../../../shared/query.ts'
+import { useAction, useOperation } from '../../../../shared/query.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { AreaField } from '../../../party-life/floating/AreaField.tsx'
@@ -9,12 +10,16 @@ import { useToast } from '../../../ui/toast.tsx'
 import { foundingText, type Organisation, readFounding } from './organisation.ts'
 import './translations.ts'
 
+const useArea = (code: string) => useOperation(getArea, { params: { code } }).data
+
 export function BasicsForm({ organisation, onClose }: { organisation: Organisation; onClose: () => void }) {
   const t = useT()
   const toast = useToast()
   const saving = useAction(putBasics)
   const { id, areaCode, sector, version } = organisation
-  const draft = useDraft(`basics.${id}`, { areaCode, includeBelow: true, sector, establishedOn: foundingText(organisation) })
+  const draft = useDraft(`basics.${id}`, { areaCode, includeBelow: true, sector, establishedOn: foundingText(organisation), version })
+  const areas = [useArea(areaCode), useArea(draft.value.areaCode)]
+  const formatArea = (code: string) => areas.find((area) => area?.code === code)?.name ?? code
   return (
     <Form
       label={t('basics.correct')}
@@ -31,10 +36,11 @@ export function BasicsForm({ organisation, onClose }: { organisation: Organisati
         sector: { type: 'one of', label: t('console.organisation.sector'), options: sectors, wide: true },
         establishedOn: { type: 'text', label: t('basics.founded'), hint: t('basics.foundedHint'), longest: 12, wide: true },
       }}
+      conflictLabels={{ areaCode: { label: t('basics.area'), format: formatArea } }}
       ready={draft.changed}
       action={saving}
       onSend={(typed) =>
-        saving.run({ params: { organisationId: id }, body: { ...typed, establishedOn: readFounding(typed.establishedOn), version } })
+        saving.run({ params: { organisationId: id }, body: { ...typed, establishedOn: readFounding(typed.establishedOn) } })
       }
       onDone={({ corrected }) => {
         onClose()

@@ -24,11 +24,11 @@ export function Particulars({ organisation, isToday }: ParticularsProps) {
   const may = usePermission()
   const toast = useToast()
   const saving = useAction(putParticulars)
-  /** The values when the form was opened, or null while it is closed. */
-  const [before, setBefore] = useState<ParticularValues | null>(null)
+  const [isEditing, setEditing] = useState(false)
   const { id, version, dissolvedOn } = organisation
   const current = Object.fromEntries(particulars.map((name) => [name, organisation.particulars[name] ?? ''])) as ParticularValues
-  const draft = useDraft(`particulars.${id}`, current)
+  const draft = useDraft(`particulars.${id}`, { ...current, version })
+  const before = draft.base ?? current
   const mayCorrect = isToday && dissolvedOn === null && may('correct:organisation')
   const labelOf = (name: Particular) => t(particulars.words[name])
   /** Sends only the changed fields, so that another user's edits to other fields are kept. */
@@ -37,8 +37,8 @@ export function Particulars({ organisation, isToday }: ParticularsProps) {
     return saving.run({ params: { organisationId: id }, body: { ...changes, version: seenVersion } })
   }
 
-  if (before !== null) {
-    const asks: Questions<ParticularValues> = Object.fromEntries(
+  if (isEditing) {
+    const asks: Questions<typeof draft.value> = Object.fromEntries(
       particulars.map((name) => [name, { type: 'text', label: labelOf(name), longest: particularFields[name].longest, wide: true }]),
     )
     return (
@@ -48,13 +48,13 @@ export function Particulars({ organisation, isToday }: ParticularsProps) {
         fields={asks}
         ready={draft.changed}
         action={saving}
-        onSend={(typed) => save(before, typed, version)}
+        onSend={(typed) => save(before, typed, typed.version)}
         onDone={(saved, typed) => {
-          setBefore(null)
+          setEditing(false)
           toast(t('console.organisation.corrected'), () => void save(typed, before, saved.version).catch(() => {}))
         }}
         submitLabel={t('console.save')}
-        onLeave={() => setBefore(null)}
+        onLeave={() => setEditing(false)}
       />
     )
   }
@@ -67,7 +67,7 @@ export function Particulars({ organisation, isToday }: ParticularsProps) {
       {mayCorrect && (
         <p className="quiet">
           {missing.length > 0 && t('console.organisation.notKnown', { names: new Intl.ListFormat(language).format(missing.map(labelOf)) })}{' '}
-          <button type="button" className="link" onClick={() => setBefore(current)}>
+          <button type="button" className="link" onClick={() => setEditing(true)}>
             {t('console.organisation.correct')}
           </button>
         </p>

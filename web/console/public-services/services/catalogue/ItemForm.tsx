@@ -108,6 +108,7 @@ export function ItemForm({ organisationId, code, stored, onDone, onLeave }: Item
         papers: list(t('directory.items.papers')),
         basis: list(t('directory.items.basis')),
       }}
+      conflictLabels={{ feeFen: { label: t('directory.items.fee'), format: (fen) => (fen / 100).toFixed(2) } }}
       ready={name.trim() !== ''}
       action={saving}
       onSend={(fields) => saving.run({ params: { organisationId, code }, body: toBody(fields) })}
