@@ -150,6 +150,15 @@ test('the public and joiners see no text or photo until the centre publishes it,
   )
 })
 
+test('a public text that is based on an old version is refused', async () => {
+  const report = caseParams(centre, (await submitTestReport(testApp.stranger, { spot: [101.53, 25.06] })).id)
+  await expectNoLostUpdate({
+    readVersion: async () => (await centre.person.call(office.getReport, report)).centre?.publicVersion,
+    save: (which, version) =>
+      centre.person.ask(office.publishReport, { ...report, body: { summary: `路边有${which + 1}堆垃圾`, photoIds: [], version } }),
+  })
+})
+
 test('a report that names centre staff becomes a complaint, and a joiner sees neither the exact time nor the village', async () => {
   const { stranger } = testApp
   expect(await (await submitTestReport(stranger, { address: '李春华家门口' })).follow()).toMatchObject({
@@ -216,13 +225,4 @@ test("the reporter's identity and exact coordinates are purged 180 days after cl
     return (await testApp.inside((ctx) => ctx.query(kept))).length
   }
   expect([await keptAfter(170), await keptAfter(12)]).toEqual([2, 0])
-})
-
-test('a public text that is based on an old version is refused', async () => {
-  const report = caseParams(centre, (await submitTestReport(testApp.stranger, { spot: [101.53, 25.06] })).id)
-  await expectNoLostUpdate({
-    readVersion: async () => (await centre.person.call(office.getReport, report)).centre?.publicVersion,
-    save: (which, version) =>
-      centre.person.ask(office.publishReport, { ...report, body: { summary: `路边有${which + 1}堆垃圾`, photoIds: [], version } }),
-  })
 })
