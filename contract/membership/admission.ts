@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Field } from '../core/procedures.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Id, idParams, largePageQuery, line, Sentence } from '../schemas.ts'
+import { Day, Id, idParams, largePageQuery, line, Sentence, optionalVersion, Version } from '../schemas.ts'
 
 export const stepMarks = vocabulary({
   DONE: { zh: '已完成', en: 'Completed' },
@@ -164,6 +164,10 @@ export const listAdmissions = operation({
     toJoin: z.array(z.object({ memberId: Id, name: z.string(), identityMasked: z.string(), stage: z.string() })),
     /** This year's quota of this organisation, or of the nearest superior that has one. It is not enforced. */
     quota: z.object({ planned: z.int(), admitted: z.int(), underWay: z.int(), sentence: Sentence }).nullable(),
+    /** The quotas set for exactly this organisation, by year. */
+    ownQuotas: z.array(z.object({ year: z.int(), planned: z.int() })),
+    /** The version of `ownQuotas`, for `putQuota`. */
+    quotaVersion: Version,
     /** Application books of this committee. */
     books: z.object({ free: z.int(), issued: z.int(), spoilt: z.int(), next: z.string().nullable() }).nullable(),
   }),
@@ -261,9 +265,9 @@ export const putQuota = operation({
   summary: { zh: '向下级下达年度发展党员计划', en: "Set a subordinate's yearly admission quota" },
   access: superiorAccess,
   params: idParams('organisationId'),
-  body: z.strictObject({ year: z.int().min(2000).max(2199), planned: z.int().min(0).max(1_000_000) }),
+  body: z.strictObject({ year: z.int().min(2000).max(2199), planned: z.int().min(0).max(1_000_000), ...optionalVersion }),
   returns: z.object({ planned: z.int() }),
-  fails: ['SAME_PERSON'],
+  fails: ['SAME_PERSON', 'STALE_VERSION'],
 })
 
 export const getMyAdmission = operation({

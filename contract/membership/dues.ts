@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Year } from '../party-life/reviews.ts'
-import { Day, Done, Id, idParams, line, Month, Sentence } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, Month, Sentence, optionalVersion } from '../schemas.ts'
 import { Amount, BankAccount, categories, DuesAccount, DuesBook, DuesEntry, DuesPublication, Fen, uses } from './duesSchemas.ts'
 import { clerkErrors, ledgerAccess, ledgerPath } from './ledgerAccess.ts'
 
@@ -32,9 +32,10 @@ export const putClerks = operation({
   body: z.strictObject({
     day: z.int().min(1, '请输入 1 至 28 / enter 1 to 28').max(28, '请输入 1 至 28 / enter 1 to 28'),
     clerks: z.array(Id).min(1, '请选择党费管理员 / select a dues clerk').max(2, '最多选择 2 人 / select up to two people'),
+    ...optionalVersion,
   }),
   returns: Done,
-  fails: clerkErrors,
+  fails: [...clerkErrors, 'STALE_VERSION'],
 })
 
 export const putBankAccount = operation({
@@ -44,9 +45,9 @@ export const putBankAccount = operation({
   summary: { zh: '登记党委的党费专户', en: "Set a committee's bank account for dues" },
   access: { ...ledgerAccess, fresh: true },
   params: idParams('organisationId'),
-  body: BankAccount,
+  body: BankAccount.extend(optionalVersion),
   returns: Done,
-  fails: clerkErrors,
+  fails: [...clerkErrors, 'STALE_VERSION'],
 })
 
 export const putAssessments = operation({

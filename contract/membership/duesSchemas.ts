@@ -1,7 +1,7 @@
 /** The vocabularies and records of party dues (党费). Amounts are integer 分. */
 import { z } from 'zod'
 import { duesCategories } from '#rules'
-import { Day, Id, line, Month, Sentence } from '../schemas.ts'
+import { Day, Id, line, Month, Sentence, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 
 export const categories = vocabulary(duesCategories)
@@ -139,7 +139,11 @@ export const DuesBook = z.object({
   /** True if the caller may appoint the fee clerks. */
   arranges: z.boolean(),
   day: z.int().nullable(),
+  /** The version for `putClerks`. */
+  clerksVersion: Version,
   account: BankAccount.nullable(),
+  /** The version for `putBankAccount`. */
+  accountVersion: Version,
   /** The officers who can be fee clerks; `keeps` marks the current ones. */
   officers: z.array(z.object({ accountId: Id, name: z.string(), keeps: z.boolean(), isMe: z.boolean() })),
   superior: z.object({ name: z.string(), isCentre: z.boolean(), account: BankAccount.nullable() }),

@@ -4,11 +4,11 @@ import { operation } from '../operation.ts'
 import { grades, reviewReaders, reviewStates, reviewWriters, Year } from './reviews.ts'
 import { reviewStepNames } from '../steps.ts'
 import { Talk } from './talks.ts'
-import { Day, Id, idParams, Month, text } from '../schemas.ts'
+import { Day, Id, idParams, Month, text, optionalVersion, Version } from '../schemas.ts'
 
 const PoliticalBirthday = z.object({ memberId: Id, name: z.string(), joinedOn: Day, day: Day, years: z.int() })
 
-const Oath = z.object({ gatheringId: Id, title: z.string(), heldOn: Day.nullable(), note: z.string() })
+const Oath = z.object({ gatheringId: Id, title: z.string(), heldOn: Day.nullable(), note: z.string(), version: Version })
 
 export const getPartyDays = operation({
   id: 'reviews.getPartyDays',
@@ -33,9 +33,9 @@ export const putOath = operation({
   summary: { zh: '登记重温入党誓词', en: 'Record an oath renewal at a gathering' },
   access: { may: 'write:review', within: 'organisationId', expect: reviewWriters },
   params: idParams('organisationId', 'gatheringId'),
-  body: z.strictObject({ note: text(200).default('') }),
+  body: z.strictObject({ note: text(200).default(''), ...optionalVersion }),
   returns: Oath,
-  fails: ['NOT_FOUND'],
+  fails: ['NOT_FOUND', 'STALE_VERSION'],
 })
 
 /** The caller's year: self-assessment, ballot status, talks and political birthday. */
@@ -50,6 +50,8 @@ export const MyLife = z.object({
       mine: z.boolean(),
       assessment: z.string(),
       ownGrade: z.enum(grades).nullable(),
+      /** The version for `putMyAssessment`. */
+      assessmentVersion: Version,
       /** True if the caller has cast a ballot. It cannot be withdrawn. */
       cast: z.boolean(),
       /** The steps that the caller may take for themselves now (steps.ts). */

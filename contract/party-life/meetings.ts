@@ -14,7 +14,7 @@ import {
 } from './meetingLabels.ts'
 import { operation } from '../operation.ts'
 import { gatheringStepNames } from '../steps.ts'
-import { Day, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+import { Day, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, text, Version, optionalVersion } from '../schemas.ts'
 
 export * from './meetingLabels.ts'
 
@@ -400,9 +400,9 @@ export const postponeGathering = operation({
   summary: { zh: '延期会议或活动', en: 'Postpone a gathering' },
   access: { may: 'write:gathering', within: 'organisationId', expect: gatheringWriters },
   params: gatheringParams,
-  body: z.strictObject({ reason: line(200), plannedStart: Moment, plannedEnd: Moment.nullable().default(null) }),
+  body: z.strictObject({ reason: line(200), plannedStart: Moment, plannedEnd: Moment.nullable().default(null), ...optionalVersion }),
   returns: Gathering,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const MyGathering = GatheringRow.extend({ my: AttendanceRow.nullable() })

@@ -7,7 +7,7 @@ import { Destination, floatingReaders, floatingWriters } from './floating.ts'
 import { segmentKinds } from './meetings.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Id, idParams, largePageQuery, line, Moment, Month, page, Sentence } from '../schemas.ts'
+import { Day, Id, idParams, largePageQuery, line, Moment, Month, page, Sentence, optionalVersion, Version } from '../schemas.ts'
 
 /** Outcomes of a member's dispute: the record is upheld or corrected. */
 export const disputeOutcomes = ['STANDS', 'CORRECTED'] as const
@@ -109,6 +109,8 @@ export const YearLedger = z.object({
   credits: z.array(Credit),
   /** The host's yearly opinion for the democratic review (民主评议). */
   opinion: Opinion.nullable(),
+  /** The version for `putOpinion`. */
+  opinionVersion: Version,
   /** Reports back to the home branch in that year. */
   reports: z.array(z.object({ on: Day, text: z.string() })),
   /** A draft of the yearly report, prefilled from the records. */
@@ -153,9 +155,9 @@ export const putOpinion = operation({
     expect: floatingWriters,
   },
   params: z.strictObject({ organisationId: Id, registrationId: Id, year: Year }),
-  body: z.strictObject({ text: line(1000) }),
+  body: z.strictObject({ text: line(1000), ...optionalVersion }),
   returns: YearLedger,
-  fails: ['NOT_FOUND'],
+  fails: ['NOT_FOUND', 'STALE_VERSION'],
 })
 
 export const disputeParticipation = operation({

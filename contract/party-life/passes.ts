@@ -4,7 +4,7 @@ import { floatingReaders, floatingWriters } from './floating.ts'
 import { gatheringWriters } from './meetings.ts'
 import { operation } from '../operation.ts'
 import { EcKey } from '../portal/packages.ts'
-import { County, Day, Id, idParams, line, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
+import { County, Day, Id, idParams, line, Moment, page, PageQuery, Sentence, text, optionalVersion, Version } from '../schemas.ts'
 
 export const copyKinds = ['PHONE', 'PAPER'] as const
 const registrationParams = idParams('organisationId', 'registrationId')
@@ -91,6 +91,8 @@ export const TrustedKey = z.object({
   reason: z.string(),
   /** Number of valid passes that the key has signed. */
   passes: z.int(),
+  /** The version of the name, which `putPartner` replaces. */
+  version: Version,
 })
 
 const TrustedKeyList = z.object({ items: z.array(TrustedKey) })
@@ -123,9 +125,10 @@ export const putPartner = operation({
     areaCode: z.string().regex(/^\d{2}$/, '需要两位省级区划代码 / must be the two digits of a province'),
     key: EcKey,
     since: Day,
+    ...optionalVersion,
   }),
   returns: TrustedKeyList,
-  fails: ['KIND_NOT_APPLICABLE', 'ID_TAKEN', 'KEY_MALFORMED'],
+  fails: ['KIND_NOT_APPLICABLE', 'ID_TAKEN', 'KEY_MALFORMED', 'STALE_VERSION'],
 })
 
 /** Starts signing with a new key. Passes signed with the previous key stay valid until they expire. */

@@ -7,7 +7,7 @@ import { segmentKinds } from './meetings.ts'
 import { operation } from '../operation.ts'
 import { reviewStepNames } from '../steps.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Done, Id, idParams, line, Moment, Sentence, text, Version } from '../schemas.ts'
+import { Day, Done, Id, idParams, line, Moment, Sentence, text, Version, optionalVersion } from '../schemas.ts'
 
 export const reviewStates = vocabulary({
   PREPARING: { zh: '准备中', en: 'In preparation' },
@@ -94,6 +94,7 @@ export const Review = z.object({
   lacking: z.array(Sentence),
   /** The steps that the caller may take now (steps.ts). */
   may: z.array(z.enum(reviewStepNames)),
+  /** For every change to the review, its preparation and its tallies. A review that has not begun has version 0. */
   version: Version,
 })
 
@@ -179,9 +180,9 @@ export const putReview = operation({
   summary: { zh: '发起民主评议或修改关联的组织生活会', en: 'Create a review or change its linked meeting' },
   access: { may: 'write:review', within: 'organisationId', expect: reviewWriters },
   params: reviewParams,
-  body: z.strictObject({ gatheringId: Id.nullable().default(null) }),
+  body: z.strictObject({ gatheringId: Id.nullable().default(null), ...optionalVersion }),
   returns: Review,
-  fails: ['NOT_FOUND', 'KIND_NOT_APPLICABLE', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'KIND_NOT_APPLICABLE', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const putPreparation = operation({
@@ -191,9 +192,9 @@ export const putPreparation = operation({
   summary: { zh: '登记会前准备事项', en: 'Record a preparation step' },
   access: { may: 'write:review', within: 'organisationId', expect: reviewWriters },
   params: reviewParams,
-  body: z.strictObject({ step: z.enum(preparations), doneOn: Day.nullable(), note: text(500).default('') }),
+  body: z.strictObject({ step: z.enum(preparations), doneOn: Day.nullable(), note: text(500).default(''), ...optionalVersion }),
   returns: Review,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const openRatings = operation({
@@ -221,9 +222,10 @@ export const putTallies = operation({
       .array(z.strictObject({ memberId: Id, paper: Tally, masses: Tally }))
       .min(1, '请至少选择一人 / select at least one person')
       .max(500),
+    ...optionalVersion,
   }),
   returns: Review,
-  fails: ['NOT_FOUND', 'WRONG_STATE', 'NOT_ON_ROSTER', 'VOTES_DO_NOT_ADD_UP'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'NOT_ON_ROSTER', 'VOTES_DO_NOT_ADD_UP', 'STALE_VERSION'],
 })
 
 export const closeRatings = operation({
@@ -310,9 +312,9 @@ export const putMyAssessment = operation({
   summary: { zh: '提交个人自评', en: 'Save my self-assessment' },
   access: { self: true },
   params: yearParams,
-  body: z.strictObject({ text: text(8000), ownGrade: Grade.nullable().default(null) }),
+  body: z.strictObject({ text: text(8000), ownGrade: Grade.nullable().default(null), ...optionalVersion }),
   returns: Done,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const getMyLetter = operation({

@@ -8,7 +8,7 @@ import { RichDocument } from '../media/document.ts'
 import { QuizQuestion } from './quiz.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
-import { Day, Id, idParams, line, Moment, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
+import { Day, Id, idParams, line, Moment, page, PageQuery, Sentence, text, Version, optionalVersion } from '../schemas.ts'
 
 export const partKinds = vocabulary({
   ARTICLE: { zh: '文章', en: 'Article' },
@@ -356,6 +356,8 @@ export const Question = z.object({
   answer: z.string(),
   answeredBy: z.string(),
   answeredAt: Moment.nullable(),
+  /** The version of the answer. */
+  version: Version,
 })
 
 export const askQuestion = operation({
@@ -388,9 +390,9 @@ export const answerQuestion = operation({
   summary: { zh: '答复学习提问', en: 'Answer a question' },
   access: { may: 'answer:study', within: 'organisationId', afterEnd: true, expect: officers },
   params: idParams('organisationId', 'questionId'),
-  body: z.strictObject({ text: line(2000) }),
+  body: z.strictObject({ text: line(2000), ...optionalVersion }),
   returns: Question,
-  fails: ['NOT_FOUND', 'WRONG_STATE'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
 
 export const listMyQuestions = operation({

@@ -43,6 +43,7 @@ import { readPdf } from '../../../test/readers/pdf.ts'
 import type { Person } from '../../../test/harness/person.ts'
 import { smallTree } from '../../../test/harness/tree.ts'
 import { readPagesOfOne } from '../../../test/readers/pages.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let firstBranch: AdmissionActors
@@ -197,6 +198,15 @@ test('the quota set by the superior is displayed but not enforced', async () => 
     planned: 1,
     admitted: 1,
     sentence: { zh: expect.stringContaining('计划名额已满') },
+  })
+})
+
+test("a quota does not overwrite a colleague's", async () => {
+  const department = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
+  const params = { organisationId: firstBranch.committee.id }
+  await expectNoLostUpdate({
+    readVersion: async () => (await department.call(contract.listAdmissions, { params })).quotaVersion,
+    save: (which, version) => department.ask(contract.putQuota, { params, body: { year: 2100, planned: 5 + which, version } }),
   })
 })
 

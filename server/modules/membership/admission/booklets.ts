@@ -3,7 +3,7 @@ import type { listAdmissions, putBooks, putQuota } from '#contract/membership/ad
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { withBranchScope } from '#modules/directory/members'
 import { superiorsOf, ancestorsOf } from '#modules/directory/organisations'
-import { domainError, type Context, advisoryLock, type Node, put, Scope, sql, validationError } from '#platform'
+import { domainError, type Context, advisoryLock, type Node, put, Scope, sql, validationError, assertUnchanged, versionOf } from '#platform'
 import { dayOf } from '#rules'
 import { isWithin } from './rows.ts'
 import { localized } from './progress.ts'
@@ -95,10 +95,23 @@ export async function issueBook(ctx: Context, number: string, memberId: string):
 export const voidBook = (ctx: Context, memberId: string): Promise<unknown> =>
   ctx.query(sql`update admission.book set spoilt_on = ${dayOf(ctx.now)} where member_id = ${memberId} and spoilt_on is null`)
 
-/** Sets the yearly quota of a subordinate organisation. @throws DomainError SAME_PERSON for the caller's own organisation */
-export async function setQuota(ctx: Context, node: Node, { year, planned }: BodyOf<typeof putQuota>): Promise<void> {
+const listOwnQuotas = (ctx: Context, node: Node): Promise<AdmissionList['ownQuotas']> =>
+  ctx.query(sql<AdmissionList['ownQuotas'][number]>`
+    select year, planned from admission.quota where county = ${node.county} and organisation_id = ${node.id} order by year`)
+
+/** Returns the organisation's own quotas with the version that `setQuota` checks. */
+export async function readOwnQuotas(ctx: Context, node: Node): Promise<Pick<AdmissionList, 'ownQuotas' | 'quotaVersion'>> {
+  const ownQuotas = await listOwnQuotas(ctx, node)
+  return { ownQuotas, quotaVersion: versionOf(ownQuotas) }
+}
+
+/** Sets the yearly quota of a subordinate organisation. @throws DomainError SAME_PERSON for the caller's own organisation, STALE_VERSION */
+export async function setQuota(ctx: Context, node: Node, { year, planned, version }: BodyOf<typeof putQuota>): Promise<void> {
   if (node.id === ctx.post.node.id)
     throw domainError('SAME_PERSON', '发展党员计划须由上级下达。', 'Only a superior organisation can set the quota.')
+  const read = () => listOwnQuotas(ctx, node)
+  const next = [...(await read()).filter((quota) => quota.year !== year), { year, planned }].toSorted((a, b) => a.year - b.year)
+  await assertUnchanged(ctx, { key: `admission quotas ${node.id}`, version, read, next })
   await ctx.query(
     put('admission.quota', ['county', 'organisationId', 'year'], { county: node.county, organisationId: node.id, year, planned }),
   )

@@ -15,7 +15,7 @@ import { findNodes, loadGoLiveDays, nameOf, seatsOf, superiorsOf, ancestorsOf } 
 import { type Context, DomainError, type Node, pageByOffset, type RawBuilder, type Services, sql } from '#platform'
 import { type Answers, isDerivedField } from '#procedures'
 import { admissionApprovalDeadline, dayOf } from '#rules'
-import { canApproveAdmissions, findQuota, getBookStock } from './booklets.ts'
+import { canApproveAdmissions, findQuota, getBookStock, readOwnQuotas } from './booklets.ts'
 import { listCorrectableDates, isCorrection } from './stepDates.ts'
 import { isCandidate } from './join.ts'
 import { isReplacementDue, listRoleFacts, omitIneligible } from './mentors.ts'
@@ -127,6 +127,7 @@ export async function listAdmissionsAt(
           and not exists (select from admission.way w where w.member_id = m.id and w.closed_on is null) order by pinyin, id`)
       : [],
     quota: await findQuota(ctx, node),
+    ...(await readOwnQuotas(ctx, node)),
     books: canApproveAdmissions(node) ? await getBookStock(ctx, node) : null,
   }
 }

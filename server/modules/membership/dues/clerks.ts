@@ -18,6 +18,9 @@ import {
   sql,
   notifyAll,
   validationError,
+  assertUnchanged,
+  DomainError,
+  versionOf,
 } from '#platform'
 import { listBranchAccounts } from './accounts.ts'
 
@@ -70,6 +73,10 @@ export async function getLedgerSettings(ctx: Context, node: Node): Promise<Ledge
   }
 }
 
+/** Returns the version of the values that `appointClerks` replaces. */
+export const clerksVersionOf = ({ day, clerks }: Pick<LedgerSettings, 'day' | 'clerks'>): number =>
+  versionOf({ day, clerks: clerks.map(({ accountId }) => accountId).toSorted() })
+
 const notClerkError = ({ clerks }: LedgerSettings) => {
   const names = clerks.map(({ name }) => name)
   return names.length === 0
@@ -120,9 +127,9 @@ export async function listMemberAccountIds(ctx: Context, branch: Node): Promise<
 
 /**
  * Appoints the clerks and notifies the members, so that they always know who can see their dues base.
- * @throws DomainError NOT_THE_CLERK, KIND_NOT_APPLICABLE, INVALID
+ * @throws DomainError NOT_THE_CLERK, KIND_NOT_APPLICABLE, INVALID, STALE_VERSION
  */
-export async function appointClerks(ctx: Context, branch: Node, { day, clerks }: BodyOf<typeof putClerks>): Promise<void> {
+export async function appointClerks(ctx: Context, branch: Node, { day, clerks, version }: BodyOf<typeof putClerks>): Promise<void> {
   await advisoryLock(ctx, `book of ${branch.id}`)
   const ledger = await getLedgerSettings(ctx, branch)
   if (!ledger.collects) throw noLedgerError(branch)
@@ -131,6 +138,7 @@ export async function appointClerks(ctx: Context, branch: Node, { day, clerks }:
     throw validationError('INVALID', 'body.clerks', '请从本支部书记和记录人中选择。', 'Select the secretary or a recorder of this branch.')
   if (day === ledger.day && named.length === ledger.clerks.length && named.every(({ keeps }) => keeps)) return
   if (!ledger.arranges) throw notClerkError(ledger)
+  if (version !== undefined && version !== clerksVersionOf(ledger)) throw new DomainError('STALE_VERSION')
   await ctx.query(put('dues.book', ['county', 'organisationId'], { county: branch.county, organisationId: branch.id, day, clerks }))
   ctx.happened('dues.clerks.named', branch, branch.id)
   const names = named.map(({ name }) => name)
@@ -149,11 +157,13 @@ export async function appointClerks(ctx: Context, branch: Node, { day, clerks }:
 
 /**
  * Sets a committee's bank account and notifies its other clerks, because a changed account could be used to divert money.
- * @throws DomainError KIND_NOT_APPLICABLE
+ * @throws DomainError KIND_NOT_APPLICABLE, STALE_VERSION
  */
-export async function setBankAccount(ctx: Context, node: Node, bank: BodyOf<typeof putBankAccount>): Promise<void> {
+export async function setBankAccount(ctx: Context, node: Node, { version, ...bank }: BodyOf<typeof putBankAccount>): Promise<void> {
   const ledger = await getLedgerSettings(ctx, node)
   if (ledger.collects) throw domainError('KIND_NOT_APPLICABLE', '党费专户由党委登记。', 'Only a committee can register a dues account.')
+  const read = async () => (await getLedgerSettings(ctx, node)).account
+  await assertUnchanged(ctx, { key: `dues account ${node.id}`, version, read, next: bank })
   await ctx.query(put('dues.book', ['county', 'organisationId'], { county: node.county, organisationId: node.id, bank }))
   ctx.happened('dues.account.set', node, node.id)
   const others = ledger.clerks.filter(({ isMe }) => !isMe)

@@ -31,6 +31,7 @@ import { registerMembers } from '../../../test/drivers/membership.ts'
 import { readPdf } from '../../../test/readers/pdf.ts'
 import { type TestOrganisation, smallTree } from '../../../test/harness/tree.ts'
 import { signForTest } from './providers.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 const townOrganisation = (name: string, kind: TestOrganisation['kind'] = 'BRANCH'): TestOrganisation => ({
   name,
@@ -245,6 +246,11 @@ test('only the member and the clerk can see the dues base and amount', async () 
   expect((await second.refusal(contract.putClerks, { params: at, body: { day: 5, clerks: [second.accountId] } })).code).toBe(
     'NOT_THE_CLERK',
   )
+  await expectNoLostUpdate({
+    readVersion: async () => (await fetchDuesLedger(secretary, branch)).clerksVersion,
+    save: (which, version) =>
+      secretary.ask(contract.putClerks, { params: at, body: { day: 10 + which, clerks: [clerk.accountId], version } }),
+  })
   await appointDuesClerks(secretary, branch)
   expect(await listNotificationTitles(member)).toContain('请于每月5日向李阿普交纳党费')
   expect(await refusals(clerk)).toEqual(['NOT_THE_CLERK'])
@@ -475,6 +481,11 @@ test('dues are remitted, confirmed to the fen, spent, published in January and r
   const bankFile = { params: { ...at, entryId: remittanceId } }
   expect((await clerk.refusal(contract.getBankFile, bankFile)).code).toBe('NOTHING_ON_RECORD')
   const account = { name: '=甲镇党委"党费"', bank: '农村信用社', number: '0000000012345678' }
+  await expectNoLostUpdate({
+    readVersion: async () => (await fetchDuesLedger(admin, town)).accountVersion,
+    save: (which, version) =>
+      admin.ask(contract.putBankAccount, { params: { organisationId: town.id }, body: { ...account, bank: `第${which}支行`, version } }),
+  })
   await admin.call(contract.putBankAccount, { params: { organisationId: town.id }, body: account })
   expect(String(await clerk.call(contract.getBankFile, bankFile))).toContain('"0000000012345678","甲镇党委""党费""","农村信用社","1030.40"')
 

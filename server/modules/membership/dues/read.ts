@@ -3,10 +3,18 @@ import type { getBook, getMyDues } from '#contract/membership/dues'
 import type { ReturnsOf } from '#contract/operation'
 import { disambiguateNames } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, type Node, type Secrets, type Services, sql } from '#platform'
+import { type Context, type Node, type Secrets, type Services, sql, versionOf } from '#platform'
 import { listBranchAccounts, findAccount, serializeDuesAccount } from './accounts.ts'
 import { proposeAssessments } from './assess.ts'
-import { listLedgersBelow, getOutsideSuperiorName, collectsDues, committeesAbove, findSuperior, getLedgerSettings } from './clerks.ts'
+import {
+  listLedgersBelow,
+  getOutsideSuperiorName,
+  collectsDues,
+  committeesAbove,
+  findSuperior,
+  getLedgerSettings,
+  clerksVersionOf,
+} from './clerks.ts'
 import { listEntries, listRemittances, getBalances } from './entries.ts'
 import { listBranchProviders } from './providers.ts'
 import { listPublications } from './publish.ts'
@@ -55,7 +63,7 @@ const isNotDirectTransfer = sql`(e.kind = 'DUES' or e.way is distinct from 'ONLI
 
 /** Loads the ledger page. Balances and entries are included only for clerks. @throws DomainError KIND_NOT_APPLICABLE */
 export async function getLedgerView(ctx: Context, secrets: Secrets, node: Node): Promise<LedgerView> {
-  const [{ clerks: _clerks, ...book }, above] = await Promise.all([getLedgerSettings(ctx, node), findSuperior(ctx, node)])
+  const [{ clerks, ...book }, above] = await Promise.all([getLedgerSettings(ctx, node), findSuperior(ctx, node)])
   const [people, publications, superiorLedger] = await Promise.all([
     book.collects ? listPaymentStatuses(ctx, secrets, node, book.keeps) : [],
     listPublications(ctx, [node.id]),
@@ -63,6 +71,8 @@ export async function getLedgerView(ctx: Context, secrets: Secrets, node: Node):
   ])
   const view = {
     ...book,
+    clerksVersion: clerksVersionOf({ day: book.day, clerks }),
+    accountVersion: versionOf(book.account),
     people,
     publications,
     superior: {

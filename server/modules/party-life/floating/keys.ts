@@ -20,6 +20,7 @@ import {
   queryTrustedKeys,
   trustKey,
   withdrawTrust,
+  versionOf,
 } from '#platform'
 import { addMonths, ruleInteger, dayOf, nationalDefault } from '#rules'
 import { keyPurposes, invalidateTrustBundle } from './trust.ts'
@@ -149,6 +150,7 @@ export async function listKeys(ctx: Context, node: Node): Promise<{ items: Key[]
       withdrawnByName: withdrawnBy,
       reason,
       passes: passes.get(kid) ?? 0,
+      version: versionOf(name),
     })),
   }
 }

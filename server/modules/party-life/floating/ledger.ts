@@ -4,7 +4,7 @@ import type * as contract from '#contract/party-life/participations'
 import { kindsHeldAt } from '#contract/party-life/meetings'
 import { listDuties } from '#modules/party-life/duties'
 import { findNode, namesOf } from '#modules/directory/organisations'
-import { type Context, DomainError, sql } from '#platform'
+import { type Context, DomainError, sql, assertUnchanged, versionOf } from '#platform'
 import { formatDayWithYear, cite, creditOf, dayOf, gatheringKinds, type FloatParticipation } from '#rules'
 import { listMemberParticipations, type Participation } from './participations.ts'
 import { recordRegistrationEvent, type StoredRegistration } from './rows.ts'
@@ -61,9 +61,7 @@ export async function getYearLedger(ctx: Context, stored: StoredRegistration, ye
   const { county, id, memberId, name, homeId, hostId, branchId } = stored
   const [participations, opinion, reports, names] = await Promise.all([
     listMemberParticipations(ctx, county, memberId, year),
-    ctx.find(sql<NonNullable<Ledger['opinion']>>`
-      select year, text, host_name, by_name, at from floating.opinion
-      where county = ${county} and registration_id = ${id} and year = ${year}`),
+    findOpinion(ctx, stored, year),
     ctx.query(sql<{ on: string; text: string }>`
       select on_day as on, note as text from floating.entry where county = ${county} and registration_id = ${id} and action = 'REPORT_BACK'
         and on_day between ${`${year}-01-01`} and ${`${year}-12-31`} order by on_day, at`),
@@ -84,6 +82,7 @@ export async function getYearLedger(ctx: Context, stored: StoredRegistration, ye
     participations,
     credits,
     opinion: opinion ?? null,
+    opinionVersion: versionOf(opinion?.text),
     reports,
     draft: buildReportDraft({ year, hostName, stored, participations, credits }),
     dues: {
@@ -92,6 +91,11 @@ export async function getYearLedger(ctx: Context, stored: StoredRegistration, ye
     },
   }
 }
+
+const findOpinion = (ctx: Context, { county, id }: StoredRegistration, year: number) =>
+  ctx.find(sql<NonNullable<Ledger['opinion']>>`
+    select year, text, host_name, by_name, at from floating.opinion
+    where county = ${county} and registration_id = ${id} and year = ${year}`)
 
 /** Builds a draft of the member's yearly report, prefilled from the records. */
 function buildReportDraft({
@@ -126,14 +130,16 @@ function buildReportDraft({
 
 /**
  * Creates or replaces the host's opinion of the member for a year.
- * @throws DomainError INVALID for a future year
+ * @throws DomainError INVALID for a future year, STALE_VERSION
  */
-export async function putOpinion(ctx: Context, stored: StoredRegistration, year: number, text: string): Promise<void> {
+export async function putOpinion(ctx: Context, stored: StoredRegistration, year: number, text: string, version?: number): Promise<void> {
   if (year > Number(dayOf(ctx.now).slice(0, 4))) {
     throw new DomainError('INVALID', {
       fields: [{ path: 'path.year', message: '年份不能晚于当前年度 / the year cannot be in the future' }],
     })
   }
+  const read = async () => (await findOpinion(ctx, stored, year))?.text
+  await assertUnchanged(ctx, { key: `floating opinion ${stored.id} ${year}`, version, read, next: text })
   const host = stored.branchId ?? stored.hostId ?? ''
   const names = await namesOf(ctx, [host])
   await ctx.query(sql`

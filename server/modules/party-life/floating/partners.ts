@@ -12,12 +12,13 @@ import {
   queryTrustedKeys,
   trustKey,
   validationError,
+  assertUnchanged,
 } from '#platform'
 import { keyPurposes, invalidateTrustBundle } from './trust.ts'
 
 /**
  * Registers a partner province by its root key. A new key needs a second person's approval.
- * @throws DomainError KIND_NOT_APPLICABLE below the top organisation, KEY_MALFORMED, INVALID for our own province, AGREEMENT_NEEDED
+ * @throws DomainError KIND_NOT_APPLICABLE below the top organisation, KEY_MALFORMED, INVALID for our own province, AGREEMENT_NEEDED, STALE_VERSION
  */
 export async function putPartner(
   ctx: Context,
@@ -26,7 +27,7 @@ export async function putPartner(
   kid: string,
   body: BodyOf<typeof contract.putPartner>,
 ): Promise<void> {
-  const { name, areaCode, key, since } = body
+  const { name, areaCode, key, since, version } = body
   if (node.parentId !== null) {
     throw domainError('KIND_NOT_APPLICABLE', '互认省份须由本平台最上级党组织登记。', 'Partners are registered by the top organisation.')
   }
@@ -41,7 +42,10 @@ export async function putPartner(
   if (node.county.startsWith(areaCode)) {
     throw validationError('INVALID', 'body.areaCode', '不能将本省登记为互认省份。', 'Your own province cannot be registered as a partner.')
   }
-  if ((await queryTrustedKeys(ctx, keyPurposes.PARTNER, sql`k.kid = ${kid}`)).length === 0) {
+  // The name is all that a second call replaces.
+  const findName = async () => (await queryTrustedKeys(ctx, keyPurposes.PARTNER, sql`k.kid = ${kid}`))[0]?.name
+  await assertUnchanged(ctx, { key: `floating partner ${kid}`, version, read: findName, next: name })
+  if ((await findName()) === undefined) {
     await requireApproval(ctx, services, {
       operation: contract.putPartner,
       needs: 'agree:change',

@@ -194,7 +194,7 @@ export function routes(services: Services): RouteHandler[] {
     ),
     handleGuarded(participations.putOpinion, opinionGuard, async (ctx, { node, params, body }) => {
       const stored = await getRegistrationAt(ctx, node, params.registrationId)
-      await putOpinion(ctx, stored, params.year, body.text)
+      await putOpinion(ctx, stored, params.year, body.text, body.version)
       return ledgerAt(ctx, node, stored, params.year)
     }),
     handle(participations.getMyMonth, (ctx, { params }) =>

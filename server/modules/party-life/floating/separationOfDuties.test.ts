@@ -16,7 +16,7 @@ import {
 } from '#contract/party-life/floating'
 import { getMember, putStanding } from '#contract/directory/members'
 import type { BodyIn } from '#contract/operation'
-import { answerDispute, disputeParticipation, getMyLedger, putOpinion } from '#contract/party-life/participations'
+import { answerDispute, disputeParticipation, getMyLedger, putOpinion, getLedger } from '#contract/party-life/participations'
 import { bindPass, rotateIssuerKey } from '#contract/party-life/passes'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
@@ -37,6 +37,7 @@ import {
   today,
 } from '../../../test/drivers/floating.ts'
 import { floatingPeopleProvider } from './projections.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let story: FloatingScenario
@@ -123,6 +124,19 @@ test('a guest who is secretary of the host branch cannot answer their own disput
   const opinion = { params: { organisationId: story.branch, registrationId, year }, body: { text: '优秀' } }
   expect(await leading.refusal(putOpinion, opinion)).toMatchObject({ code: 'SAME_PERSON' })
   expect(await story.hostBranch.call(answerDispute, answer)).toMatchObject({ attendance: 'PRESENT' })
+})
+
+test("the host's opinion does not overwrite a colleague's", async () => {
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+  const registrationId = await registerDeparture(story, memberId)
+  await issueTestPass(testApp, story, registrationId)
+  await reportInAtHost(story, await bindPassToPhone(await testApp.signIn('MEMBER', '甲村党支部', { memberId })))
+  await assignToHostBranch(story, registrationId)
+  const params = { organisationId: story.branch, registrationId, year: Number(today.slice(0, 4)) }
+  await expectNoLostUpdate({
+    readVersion: async () => (await story.hostBranch.call(getLedger, { params })).opinionVersion,
+    save: (which, version) => story.hostBranch.ask(putOpinion, { params, body: { text: `意见${which}`, version } }),
+  })
 })
 
 test('a hosted member stays excused at home when the pass is suspended, resumed or revoked', async () => {

@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import { calculateJwkThumbprint, CompactSign } from 'jose'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { BodyIn } from '#contract/operation'
 import { takeStep } from '#contract/party-life/floating'
 import { getPassTrust, importExchange, listTrustedKeys, putPartner, withdrawKey } from '#contract/party-life/passes'
 import { formatDayWithYear } from '#rules'
@@ -22,6 +23,7 @@ import {
   today,
   fetchTrustBundle,
 } from '../../../test/drivers/floating.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let story: FloatingScenario
@@ -43,6 +45,7 @@ afterAll(() => testApp.close())
 interface Partner {
   kid: string
   privateKey: CryptoKey
+  key: BodyIn<typeof putPartner>['key']
   put: (name: string, since: string) => Promise<unknown>
 }
 
@@ -55,7 +58,7 @@ async function createPartner(): Promise<Partner> {
     withApproval(colleague, () =>
       province.call(putPartner, { params: { organisationId, kid }, body: { name, areaCode: '44', key, since } }),
     )
-  return { kid, privateKey: pair.privateKey, put }
+  return { kid, privateKey: pair.privateKey, key, put }
 }
 
 const buildSignedFile = async ({ kid, privateKey }: Partner, copyId: string, days: readonly string[], madeOn = today): Promise<string> => {
@@ -151,4 +154,18 @@ test('items dated outside the absence, pass or partnership, or after the file, a
   ])
   const ahead = await story.secretary.refusal(importExchange, importRequest(await buildSignedFile(other, copyId, [today], '2099-01-01')))
   expect(ahead).toMatchObject({ code: 'EXCHANGE_UNTRUSTED' })
+})
+
+test("renaming a partner does not overwrite a colleague's name", async () => {
+  const { kid, key, put } = await createPartner()
+  await put('广东', today)
+  await expectNoLostUpdate({
+    readVersion: async () =>
+      (await province.call(listTrustedKeys, { params: { organisationId } })).items.find((item) => item.kid === kid)?.version,
+    save: (which, version) =>
+      province.ask(putPartner, {
+        params: { organisationId, kid },
+        body: { name: `广东${which}`, areaCode: '44', key, since: today, version },
+      }),
+  })
 })

@@ -8,6 +8,7 @@ import type { BodyIn } from '#contract/operation'
 import { getGathering, listMyGatherings, notifyGathering, postponeGathering, putGathering } from '#contract/party-life/meetings'
 import { listNotifications } from '#contract/portal/notifications'
 import { type TestApp, createTestApp, type Person } from '#test-app'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let recorder: Person
@@ -85,4 +86,14 @@ test('invitations to people outside the branch are rate-limited', async () => {
     codes.push(status)
   }
   expect(codes.at(-1)).toBe(429)
+})
+
+test("a postponement does not overwrite a colleague's", async () => {
+  const { params, body } = planRequest([])
+  await recorder.call(putGathering, { params, body })
+  const starts = [inDays(2), inDays(3)] as const
+  await expectNoLostUpdate({
+    readVersion: async () => (await recorder.call(getGathering, { params })).version,
+    save: (which, version) => recorder.ask(postponeGathering, { params, body: { reason: '改', plannedStart: starts[which], version } }),
+  })
 })

@@ -150,7 +150,7 @@ async function announceChanges(ctx: Context, organisation: MeetingScope, id: str
 
 /**
  * Sets a new time. If the notice was already sent, notifies the roster of the new time and the reason.
- * @throws DomainError INVALID if the new time is in the past or equals the announced time
+ * @throws DomainError INVALID if the new time is in the past or equals the announced time, STALE_VERSION
  */
 export async function postponeGathering(
   ctx: Context,
@@ -161,6 +161,11 @@ export async function postponeGathering(
   const gathering = await loadGathering(ctx, organisation, id, true)
   if (gathering.state === 'POSTPONED' && Date.parse(gathering.plannedStart) === Date.parse(input.plannedStart)) return
   assertStepAllowed('postpone', gathering.state)
+  if (input.version !== undefined && input.version !== gathering.version) {
+    // A gathering without a notice stays PLANNED, so only its time shows that this request is a retry.
+    if (gathering.told === null && Date.parse(gathering.plannedStart) === Date.parse(input.plannedStart)) return
+    throw new DomainError('STALE_VERSION')
+  }
   assertNoViolation(validatePlannedEnd(input))
   const isSame = gathering.told !== null && Date.parse(gathering.plannedStart) === Date.parse(input.plannedStart)
   if (isSame || Date.parse(input.plannedStart) <= ctx.now.getTime()) {

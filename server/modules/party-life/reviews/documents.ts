@@ -1,7 +1,7 @@
 /** A member's encrypted review documents (self-assessment, organisation's opinion, amendments) and the feedback letter built from them. */
 import type { z } from 'zod'
 import type { amendedFields, Letter } from '#contract/party-life/reviews'
-import { type Context, DomainError, type Node, type Secrets, sql } from '#platform'
+import { type Context, DomainError, type Node, type Secrets, sql, versionOf } from '#platform'
 import { gradeDisclaimer, minVotesToShow } from '#rules'
 import {
   type Grade,
@@ -36,7 +36,7 @@ export const decryptOpinion = (secrets: Secrets, { opinionSealed }: Pick<StoredP
 
 /**
  * Stores a member's self-assessment. Idempotent.
- * @throws DomainError WRONG_STATE
+ * @throws DomainError WRONG_STATE, STALE_VERSION
  */
 export async function putSelfAssessment(
   ctx: Context,
@@ -44,13 +44,14 @@ export async function putSelfAssessment(
   branch: Node,
   year: string,
   memberId: string,
-  assessment: Assessment,
+  { version, ...assessment }: Assessment & { version?: number | undefined },
 ): Promise<void> {
   const review = await loadReview(ctx, branch, year)
   const person = await getReviewedMember(ctx, review, memberId, true)
   const before = decryptAssessment(secrets, person)
   if (before.text === assessment.text && before.ownGrade === assessment.ownGrade) return
   assertStepAllowed('assess', review.state)
+  if (version !== undefined && version !== versionOf(before)) throw new DomainError('STALE_VERSION')
   const sealed = assessment.text.trim() === '' && assessment.ownGrade === null ? null : secrets.seal(JSON.stringify(assessment))
   await ctx.query(
     sql`update reviews.person set assessment_sealed = ${sealed}, version = version + 1 where ${ofReview(review)} and member_id = ${memberId}`,

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { MyLife } from '#contract/party-life/anniversaries'
 import { reviewedMay } from '#contract/steps'
 import { ownCounties, rosterOf } from '#modules/directory/members'
-import { type Context, DomainError, type Node, type Secrets, sql } from '#platform'
+import { type Context, DomainError, type Node, type Secrets, sql, versionOf } from '#platform'
 import { findNextPoliticalBirthday } from './partyDays.ts'
 import { decryptAssessment } from './documents.ts'
 import { werePhoneBallotsDiscarded, ofReview, listReviewedMembers, type StoredReview } from './read.ts'
@@ -98,6 +98,7 @@ async function getOwnReview(
     mine: own !== undefined,
     assessment: text,
     ownGrade,
+    assessmentVersion: versionOf({ text, ownGrade }),
     cast: voted !== undefined && !destroyed,
     may: own === undefined ? [] : reviewedMay(state).filter((step) => step !== 'cast' || voted === undefined),
     destroyed,

@@ -1,7 +1,7 @@
 /** Political birthdays (政治生日) and oath renewals (重温入党誓词): a monthly list for branch officers and a card for each member. */
 import { getGatheringSummaries, listConfirmedSegments } from '#modules/party-life/meetings'
 import { listJoinDates } from '#modules/directory/members'
-import { type Context, DomainError, type Node, sql } from '#platform'
+import { type Context, DomainError, type Node, sql, versionOf, assertUnchanged } from '#platform'
 import { addMonths, addYears, dayOf, politicalBirthday } from '#rules'
 
 export async function getPartyDays(ctx: Context, branch: Node, month: string) {
@@ -26,24 +26,28 @@ async function oathsOf(ctx: Context, branch: Node) {
   )
   return rows.map((row) => {
     const gathering = about.get(row.gatheringId)
-    return { ...row, title: gathering?.title ?? '', heldOn: gathering?.heldOn ?? null }
+    return { ...row, title: gathering?.title ?? '', heldOn: gathering?.heldOn ?? null, version: versionOf(row.note) }
   })
 }
 
 /**
  * Records that the oath was renewed at a confirmed gathering.
- * @throws DomainError NOT_FOUND
+ * @throws DomainError NOT_FOUND, STALE_VERSION
  */
-export async function putOath(ctx: Context, branch: Node, gatheringId: string, note: string) {
+export async function putOath(ctx: Context, branch: Node, gatheringId: string, note: string, version?: number) {
   const today = dayOf(ctx.now)
   const segments = await listConfirmedSegments(ctx, branch.county, [branch.id], addYears(today, -3), today)
   if (!segments.some((one) => one.gatheringId === gatheringId)) throw new DomainError('NOT_FOUND')
+  const read = async () =>
+    (await ctx.find(sql<{ note: string }>`select note from reviews.oath where county = ${branch.county} and gathering_id = ${gatheringId}`))
+      ?.note
+  await assertUnchanged(ctx, { key: `oath ${gatheringId}`, version, read, next: note })
   const rows = await ctx.query(sql`
     insert into reviews.oath (county, gathering_id, organisation_id, path, note) values (${branch.county}, ${gatheringId}, ${branch.id}, ${branch.path}, ${note})
     on conflict (county, gathering_id) do update set note = excluded.note where reviews.oath.note <> excluded.note returning gathering_id`)
   if (rows.length > 0) ctx.happened('reviews.oath.renewed', branch, gatheringId)
   const about = (await getGatheringSummaries(ctx, [{ county: branch.county, gatheringId }])).get(gatheringId)
-  return { gatheringId, title: about?.title ?? '', heldOn: about?.heldOn ?? null, note }
+  return { gatheringId, title: about?.title ?? '', heldOn: about?.heldOn ?? null, note, version: versionOf(note) }
 }
 
 /** Returns the member's political birthday in this month or the next eleven, or null. */

@@ -16,13 +16,13 @@ const reviewingKinds = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
 
 /**
  * Creates a year's review or changes its linked gathering. Idempotent.
- * @throws DomainError KIND_NOT_APPLICABLE, WRONG_STATE, INVALID
+ * @throws DomainError KIND_NOT_APPLICABLE, WRONG_STATE, STALE_VERSION, INVALID
  */
 export async function prepareReview(
   ctx: Context,
   branch: Node,
   year: string,
-  { gatheringId }: { gatheringId: string | null },
+  { gatheringId, version }: { gatheringId: string | null; version?: number | undefined },
 ): Promise<void> {
   if (!reviewingKinds.includes(branch.kind)) {
     throw new DomainError('KIND_NOT_APPLICABLE', {
@@ -37,6 +37,7 @@ export async function prepareReview(
   const before = await findReview(ctx, branch, year, true)
   if (before?.gatheringId === gatheringId) return
   if (before !== undefined) assertStepAllowed('prepare', before.state)
+  checkVersion(before ?? { version: 0 }, version)
   if (gatheringId !== null) await assertReviewGathering(ctx, branch, year, gatheringId)
   await ctx.query(sql`
     insert into reviews.review (county, organisation_id, year, path, state, gathering_id)
@@ -82,12 +83,13 @@ export async function recordPreparationStep(
   ctx: Context,
   branch: Node,
   year: string,
-  { step, doneOn, note }: BodyOf<typeof putPreparation>,
+  { step, doneOn, note, version }: BodyOf<typeof putPreparation>,
 ): Promise<void> {
   const review = await loadReview(ctx, branch, year, true)
   const before = review.preparation[step]
   if ((before?.doneOn ?? null) === doneOn && (before?.note ?? '') === note) return
   assertStepAllowed('prepare', review.state)
+  checkVersion(review, version)
   if (doneOn !== null && doneOn > dayOf(ctx.now))
     throw validationError('INVALID', 'body.doneOn', '完成日期不能晚于今天。', 'The completion date cannot be in the future.')
   await ctx.query(sql`
@@ -111,6 +113,7 @@ export async function openRatings(ctx: Context, store: BallotStore, branch: Node
   ctx.happened('reviews.review.opened', branch, branch.id, { data: { year } })
 }
 
-export function checkVersion(review: StoredReview, version: number): void {
-  if (review.version !== version) throw new DomainError('STALE_VERSION')
+/** @param version undefined if a released program sends none */
+export function checkVersion(review: Pick<StoredReview, 'version'>, version: number | undefined): void {
+  if (version !== undefined && review.version !== version) throw new DomainError('STALE_VERSION')
 }

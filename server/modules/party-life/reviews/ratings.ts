@@ -17,13 +17,13 @@ const ordered = (votes: Votes) => [votes.EXCELLENT, votes.QUALIFIED, votes.BASIC
 
 /**
  * Stores the tallies of secret paper ballots. They can be corrected until the review is closed, within the limits of `assertTallyEditable`.
- * @throws DomainError NOT_ON_ROSTER, VOTES_DO_NOT_ADD_UP
+ * @throws DomainError STALE_VERSION, NOT_ON_ROSTER, VOTES_DO_NOT_ADD_UP
  */
 export async function enterTallies(
   ctx: Context,
   branch: Node,
   year: string,
-  { massVoters, rows }: BodyOf<typeof putTallies>,
+  { massVoters, rows, version }: BodyOf<typeof putTallies>,
 ): Promise<void> {
   const review = await loadReview(ctx, branch, year, true)
   const people = await listReviewedMembers(ctx, review)
@@ -34,6 +34,7 @@ export async function enterTallies(
   })
   if (changed.length === 0 && massVoters === review.massVoters) return
   assertStepAllowed('tally', review.state)
+  checkVersion(review, version)
   for (const [n, row] of rows.entries()) {
     const person = byId.get(row.memberId)
     if (person === undefined) throw notOnRosterError(`body.rows.${n}.memberId`)

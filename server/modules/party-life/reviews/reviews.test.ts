@@ -22,6 +22,7 @@ import { readPdf } from '../../../test/readers/pdf.ts'
 import { downloadStepDocument, transferMember } from '../../../test/drivers/transfer.ts'
 import { vote } from '../../../test/drivers/voter.ts'
 import { earlierToday } from '../../../test/drivers/gathering.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 const today = dayOf(new Date())
 const year = today.slice(0, 4)
@@ -385,6 +386,11 @@ test('a political birthday is the anniversary of joining, and an oath renewal ne
   await recorder.call(life.putOath, { ...of, body: { note: '由李阿普领誓' } })
   const { oaths } = await recorder.call(life.getPartyDays, { params: inBranch({}), query: { month: today.slice(0, 7) } })
   expect(oaths).toMatchObject([{ title: '主题党日：重温入党誓词', note: '由李阿普领誓' }])
+  await expectNoLostUpdate({
+    readVersion: async () =>
+      (await recorder.call(life.getPartyDays, { params: inBranch({}), query: { month: today.slice(0, 7) } })).oaths[0]?.version,
+    save: (which, read) => recorder.ask(life.putOath, { ...of, body: { note: `领誓人${which}`, version: read } }),
+  })
 })
 
 test('a member keeps their grade and letter across two transfers', async () => {
@@ -402,4 +408,80 @@ test('a member keeps their grade and letter across two transfers', async () => {
     .toMatchObject({ grade: 'EXCELLENT', organisationName: branch })
   const caseId = await transferMember(who, { branch: second, sender: there, receiver: here, home: first })
   expect(readPdf(await downloadStepDocument(here, caseId, 'issue')).text).toContain(`已在转出前参加；${year}年度评为优秀。`)
+})
+
+describe('two users who edit one review', () => {
+  const other = '丙村党支部'
+  let params: { organisationId: string; year: string }
+  let officer: Person
+  let memberIds: string[]
+  const read = () => officer.call(reviews.getReview, { params })
+  const readVersion = async () => (await read()).version
+
+  beforeAll(async () => {
+    params = { organisationId: testApp.node(other).id, year }
+    memberIds = await testApp.addMembers(other, 3)
+    officer = await testApp.signIn('BRANCH_SECRETARY', other)
+    await officer.call(reviews.putReview, { params, body: { version: 0 } })
+  })
+
+  async function holdMeeting(): Promise<string> {
+    const writer = await testApp.signIn('RECORDER', other)
+    const gatheringId = randomUUID()
+    const of = { params: { organisationId: params.organisationId, gatheringId } }
+    const start = earlierToday()
+    const segments = [{ id: randomUUID(), kind: 'ORG_LIFE_MEETING' as const }]
+    await writer.call(meetings.putGathering, { ...of, body: { title: '组织生活会', segments, mode: 'ONSITE', plannedStart: start } })
+    await writer.call(meetings.startGathering, { ...of, body: { at: start } })
+    const { roster } = await writer.call(meetings.getGathering, of)
+    const rows = roster.map(({ memberId }) => ({ memberId, state: 'PRESENT_ONSITE' as const, deviceAt: start }))
+    const { version } = await writer.call(attendance.putAttendance, { ...of, body: { rows } })
+    const record = {
+      actualStart: start,
+      actualEnd: new Date().toISOString(),
+      hostId: memberIds[0] ?? '',
+      agenda: [],
+      minutes: '开展批评。',
+      version,
+    }
+    const recorded = await writer.call(recording.putRecord, { ...of, body: record })
+    await officer.call(recording.confirmGathering, { ...of, body: { version: recorded.version } })
+    return gatheringId
+  }
+
+  test('keep its meeting, also if one of them has not seen that the review has begun', async () => {
+    const gatheringId = await holdMeeting()
+    await expectNoLostUpdate({
+      readVersion,
+      save: (which, version) =>
+        officer.ask(reviews.putReview, { params, body: { gatheringId: which === 0 ? gatheringId : null, version } }),
+    })
+    expect(await officer.refusal(reviews.putReview, { params, body: { version: 0 } })).toMatchObject({ code: 'STALE_VERSION' })
+  })
+
+  test('keep a preparation step', () =>
+    expectNoLostUpdate({
+      readVersion,
+      save: (which, version) =>
+        officer.ask(reviews.putPreparation, { params, body: { step: 'STUDY', doneOn: today, note: `第${which}次`, version } }),
+    }))
+
+  test('keep the votes that the first has entered for another member', async () => {
+    await officer.call(reviews.openRatings, { params, body: { version: await readVersion() } })
+    await expectNoLostUpdate({
+      readVersion,
+      save(which, version) {
+        const rows = memberIds.map((memberId, n) => ({ memberId, paper: votes(n === which ? 2 : 0, 0), masses: votes(0, 0) }))
+        return officer.ask(reviews.putTallies, { params, body: { massVoters: 0, rows, version } })
+      },
+    })
+  })
+
+  test('keep a self-assessment that was saved on another device', async () => {
+    const author = await testApp.signIn('MEMBER', other, { memberId: memberIds[0] ?? '' })
+    await expectNoLostUpdate({
+      readVersion: async () => (await author.call(life.getMyLife)).review?.assessmentVersion,
+      save: (which, version) => author.ask(reviews.putMyAssessment, { params: { year }, body: { text: `自评${which}`, version } }),
+    })
+  })
 })

@@ -90,7 +90,7 @@ const talkAndPartyDayRoutes = (services: Services): RouteHandler[] => [
     return { done: true as const }
   }),
   handle(life.getPartyDays, (ctx, { node, query }) => getPartyDays(ctx, node, query.month)),
-  handle(life.putOath, (ctx, { node, params, body }) => putOath(ctx, node, params.gatheringId, body.note)),
+  handle(life.putOath, (ctx, { node, params, body }) => putOath(ctx, node, params.gatheringId, body.note, body.version)),
 ]
 
 /** Routes for the caller's own data, available in any post. */

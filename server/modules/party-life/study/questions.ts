@@ -14,11 +14,14 @@ import {
   checkIdempotency,
   sql,
   notifyAll,
+  assertUnchanged,
+  versionOf,
 } from '#platform'
 import { getPackTitles } from './packs.ts'
 
 type QuestionView = z.output<typeof Question>
-type StoredQuestion = QuestionView & { organisationId: string; memberId: string }
+type QuestionRow = Omit<QuestionView, 'version'>
+type StoredQuestion = QuestionRow & { organisationId: string; memberId: string }
 
 const columns = sql`q.id, q.pack_id, q.about, q.text, q.by_name, q.asked_at, q.answer, q.answered_by, q.answered_at`
 
@@ -27,9 +30,11 @@ const findQuestion = (ctx: Context, node: Node, id: string) =>
     select ${columns}, q.organisation_id, q.member_id from study.question q
     where q.county = ${node.county} and q.id = ${id}`)
 
+const withVersion = (question: QuestionRow): QuestionView => ({ ...question, version: versionOf(question.answer) })
+
 /** Removes the internal fields. */
 function serializeQuestion({ organisationId: _organisation, memberId: _member, ...question }: StoredQuestion): QuestionView {
-  return question
+  return withVersion(question)
 }
 
 /**
@@ -43,7 +48,7 @@ export async function createQuestion(ctx: Context, node: Node, id: string, input
   const existing = checkIdempotency(before, { memberId, organisationId: node.id }, { text: input.text, packId: input.packId })
   if (existing !== undefined) return serializeQuestion(existing)
   const about = input.packId === null ? '' : ((await getPackTitles(ctx, node, [input.packId])).get(input.packId) ?? '')
-  const question = await ctx.get(sql<QuestionView>`
+  const question = await ctx.get(sql<QuestionRow>`
     insert into study.question as q (county, id, organisation_id, path, member_id, by_name, pack_id, about, text)
     values (${node.county}, ${id}, ${node.id}, ${node.path}, ${memberId}, ${ctx.account.name}, ${input.packId}, ${about}, ${input.text}) returning ${columns}`)
   ctx.happened('study.question.asked', node, id)
@@ -56,18 +61,20 @@ export async function createQuestion(ctx: Context, node: Node, id: string, input
     href: '/study/questions',
     once: `study.question:${id}`,
   })
-  return question
+  return withVersion(question)
 }
 
 /**
  * Answers a question, replacing any earlier answer.
- * @throws DomainError NOT_FOUND
+ * @throws DomainError NOT_FOUND, STALE_VERSION
  */
-export async function answerQuestion(ctx: Context, node: Node, id: string, text: string): Promise<QuestionView> {
+export async function answerQuestion(ctx: Context, node: Node, id: string, text: string, version?: number): Promise<QuestionView> {
   const before = await findQuestion(ctx, node, id)
   if (before?.organisationId !== node.id) throw new DomainError('NOT_FOUND')
   if (before.answer === text) return serializeQuestion(before)
-  const answered = await ctx.get(sql<QuestionView>`
+  const read = async () => (await findQuestion(ctx, node, id))?.answer
+  await assertUnchanged(ctx, { key: `answer ${id}`, version, read, next: text })
+  const answered = await ctx.get(sql<QuestionRow>`
     update study.question as q set answer = ${text}, answered_by = ${ctx.account.name}, answered_at = platform.now()
     where q.county = ${node.county} and q.id = ${id} returning ${columns}`)
   ctx.happened('study.question.answered', node, id)
@@ -82,28 +89,27 @@ export async function answerQuestion(ctx: Context, node: Node, id: string, text:
       once: `study.answer:${id}:${answered.answeredAt ?? ''}`,
     })
   }
-  return answered
+  return withVersion(answered)
 }
 
 /** Questions to this branch, the newest first. */
 export async function listBranchQuestions(ctx: Context, node: Node, { cursor, limit }: QueryOf<typeof listQuestions>) {
-  const rows = await ctx.query(sql<QuestionView & { key: string }>`
+  const rows = await ctx.query(sql<QuestionRow & { key: string }>`
     select ${columns}, ${timestampKey(sql`q.asked_at`)} as key from study.question q
     where q.county = ${node.county} and q.organisation_id = ${node.id}
       and ${afterCursor(cursor, { at: sql`q.asked_at`, id: sql`q.id` })}
     order by q.asked_at desc, q.id desc limit ${limit + 1}`)
   const page = pageOf(rows, limit)
   ctx.audit({ operation: 'study.listQuestions', county: node.county, subjectId: node.id, rows: page.items.length })
-  return page
+  return { ...page, items: page.items.map(withVersion) }
 }
 
 /** The caller's own questions, the newest first. */
 export async function listOwnQuestions(ctx: Context): Promise<{ items: QuestionView[] }> {
   const memberId = ctx.account.subjectId
   if (memberId === null) return { items: [] }
-  return {
-    items: await ctx.query(
-      sql<QuestionView>`select ${columns} from study.question q where q.member_id = ${memberId} order by q.asked_at desc limit 200`,
-    ),
-  }
+  const rows = await ctx.query(
+    sql<QuestionRow>`select ${columns} from study.question q where q.member_id = ${memberId} order by q.asked_at desc limit 200`,
+  )
+  return { items: rows.map(withVersion) }
 }

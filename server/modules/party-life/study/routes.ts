@@ -30,7 +30,7 @@ export function routes(services: Services): RouteHandler[] {
     handle(contract.listLedgers, (ctx, { node, query }) => listBranchLedgers(ctx, services, node, yearOf(ctx, query.year))),
     handle(contract.askQuestion, (ctx, { node, params, body }) => createQuestion(ctx, node, params.questionId, body)),
     handle(contract.listQuestions, (ctx, { node, query }) => listBranchQuestions(ctx, node, query)),
-    handle(contract.answerQuestion, (ctx, { node, params, body }) => answerQuestion(ctx, node, params.questionId, body.text)),
+    handle(contract.answerQuestion, (ctx, { node, params, body }) => answerQuestion(ctx, node, params.questionId, body.text, body.version)),
     handle(contract.listMyQuestions, (ctx) => listOwnQuestions(ctx)),
     handle(courses.getMyStudy, getMyStudy),
     handle(courses.finishChapter, (ctx, { params, body }) => finishChapter(ctx, params, body)),

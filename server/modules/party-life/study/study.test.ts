@@ -13,6 +13,7 @@ import { beginThemeDay, holdThemeDay } from '../../../test/drivers/gathering.ts'
 import { createWavTone } from '../../../test/fixtures/audio.ts'
 import { approvePack } from '../../../test/drivers/studyPack.ts'
 import { studyCreditsProjection } from './credits.ts'
+import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
 let testApp: TestApp
 let town: Person
@@ -272,5 +273,15 @@ describe('a question', () => {
     const another = await testApp.signIn('MEMBER', '甲村党支部', { memberId: memberIds[1] ?? '' })
     expect((await another.call(study.listMyQuestions, {})).items).toEqual([])
     expect((await another.refusal(study.listQuestions, { params: branchParams() })).status).toBe(403)
+  })
+
+  test("keeps an officer's answer when a colleague answers too", async () => {
+    const params = { ...branchParams(), questionId: randomUUID() }
+    await member.call(study.askQuestion, { params, body: { text: '党费怎么交？' } })
+    await expectNoLostUpdate({
+      readVersion: async () =>
+        (await secretary.call(study.listQuestions, { params: branchParams() })).items.find(({ id }) => id === params.questionId)?.version,
+      save: (which, version) => recorder.ask(study.answerQuestion, { params, body: { text: `答复${which}`, version } }),
+    })
   })
 })

@@ -32,7 +32,8 @@ export function AdmissionsPage({ organisation: { id: organisationId } }: { organ
   const ended = address.get('ended') !== undefined
   const request = usePagedOperation(listAdmissions, { params: { organisationId }, query: { ...chosen, ...(ended && { ended: 'yes' }) } })
   const items = request.data?.items ?? []
-  const { begins = false, toJoin = [], quota = null, books = null } = request.data?.pages[0] ?? {}
+  const board = request.data?.pages[0]
+  const { begins = false, toJoin = [] } = board ?? {}
   const columns = useColumns(items, organisationId, ended)
   const show = (admission: string) => address.set({ admission, new: undefined })
   return (
@@ -64,7 +65,7 @@ export function AdmissionsPage({ organisation: { id: organisationId } }: { organ
       }}
     >
       <div className="admission admission-above">
-        <QuotaAndBooks organisationId={organisationId} face={consoleComponents} quota={quota} books={books} />
+        {board && <QuotaAndBooks organisationId={organisationId} face={consoleComponents} board={board} />}
         <StartFromRoster organisationId={organisationId} face={consoleComponents} toJoin={toJoin} onBegun={show} />
       </div>
     </ListPage>

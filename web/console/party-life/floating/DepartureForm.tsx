@@ -2,10 +2,8 @@
  * Registers a member's departure (登记外出): destination, reason, dates and contact person. Advice and its article update as the user
  * types.
  */
-import { useState } from 'react'
-import { floatReasons, getRegistration, putRegistration } from '#contract/party-life/floating'
+import { floatReasons, putRegistration } from '#contract/party-life/floating'
 import { departureAdvice } from '#rules'
-import { call } from '../../../shared/client.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -59,7 +57,7 @@ export function DepartureForm({ organisationId, registrationId, before, onDone }
   const t = useT()
   const toast = useToast()
   const today = useToday()
-  const [saved] = useState<DepartureValues>(() =>
+  const saved: DepartureValues =
     before === undefined
       ? {
           member: null,
@@ -73,8 +71,7 @@ export function DepartureForm({ organisationId, registrationId, before, onDone }
           contact: null,
           note: '',
         }
-      : toFormValues(before),
-  )
+      : toFormValues(before)
   const draft = useDraft<DepartureValues>(`float.${registrationId}`, saved)
   const { member, contact, area, outOn, expectedBackOn, fixed } = draft.value
   const saving = useAction(putRegistration)
@@ -127,7 +124,6 @@ export function DepartureForm({ organisationId, registrationId, before, onDone }
       ready={member !== null && area !== null && outOn !== null}
       action={saving}
       onSend={save}
-      readAgain={async () => toFormValues(await call(getRegistration, { params }))}
       onDone={(_saved, { member: who }) => {
         toast(t('console.floating.registered', { name: who?.name ?? '' }))
         onDone(true)

@@ -1,8 +1,6 @@
 /** Edits the place where floating members report in (报到地点). The public host search (找组织) shows it. */
-import { useState } from 'react'
 import type { z } from 'zod'
 import { type HostPlace, listHosts, putHostPlace } from '#contract/party-life/hosts'
-import { call } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -45,21 +43,12 @@ const toFormValues = (place: Place | undefined) => ({
 /** Separators that users type between list items. */
 const separators = /[、,，;；\s]+/
 
-function HostPlaceEditor({ organisation, place }: { organisation: Organisation; place: Place | undefined }) {
+function HostPlaceEditor({ organisation, place: saved }: { organisation: Organisation; place: Place | undefined }) {
   const t = useT()
   const toast = useToast()
-  const [saved, setSaved] = useState<Place | undefined>(place)
   const publishing = useAction(putHostPlace)
   const draft = useDraft(`float.where.${organisation.id}`, toFormValues(saved))
   const { address, hours } = draft.value
-
-  /** Reloads the place after another user has changed it. */
-  async function readAgain() {
-    const { items } = await call(listHosts, { query: { areaCode: organisation.county } })
-    const latest = items.find(({ organisationId }) => organisationId === organisation.id)
-    setSaved(latest)
-    return toFormValues(latest)
-  }
 
   return (
     <div className="columns">
@@ -104,11 +93,7 @@ function HostPlaceEditor({ organisation, place }: { organisation: Organisation; 
               body: { ...typed, languages: languages.split(separators).filter(Boolean) },
             })
           }
-          readAgain={readAgain}
-          onDone={(published) => {
-            setSaved(published)
-            toast(t('console.floating.where.saved'))
-          }}
+          onDone={() => toast(t('console.floating.where.saved'))}
           submitLabel={t('console.floating.where.publish')}
         />
       </section>

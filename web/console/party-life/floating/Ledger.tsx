@@ -177,9 +177,9 @@ function useCreditColumns(): Column<Credit>[] {
 function OpinionForm({ organisationId, registrationId, ledger }: Omit<LedgerContentProps, 'isHost'>) {
   const t = useT()
   const toast = useToast()
-  const { year, name, homeName, opinion } = ledger
+  const { year, name, homeName, opinion, opinionVersion } = ledger
   const writing = useAction(putOpinion)
-  const draft = useDraft(`float.opinion.${registrationId}.${year}`, { text: opinion?.text ?? '' })
+  const draft = useDraft(`float.opinion.${registrationId}.${year}`, { text: opinion?.text ?? '', version: opinionVersion })
   return (
     <Form
       draft={draft}

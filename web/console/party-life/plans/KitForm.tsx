@@ -1,8 +1,7 @@
 import { Input } from 'antd'
 import { useState } from 'react'
-import { listKits, putKit } from '#contract/party-life/plans'
+import { putKit } from '#contract/party-life/plans'
 import { addMonths } from '#rules'
-import { call } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
@@ -54,11 +53,6 @@ export function KitForm({ organisationId, kitId, kit, taken, onDone }: KitFormPr
     return saving.run({ params: { organisationId, kitId }, body: { ...rest, agenda, fileIds: files.map(({ fileId }) => fileId) } })
   }
 
-  async function readAgain() {
-    const { items } = await call(listKits, { params: { organisationId }, query: { limit: 200 } })
-    return toFormValues(items.find(({ id }) => id === kitId))
-  }
-
   return (
     <Form
       draft={draft}
@@ -90,7 +84,6 @@ export function KitForm({ organisationId, kitId, kit, taken, onDone }: KitFormPr
       }}
       action={saving}
       onSend={save}
-      readAgain={readAgain}
       toldBelow={{ files: t('console.files.title') }}
       onDone={onDone}
       submitLabel={t(kit === undefined ? 'console.kits.publish' : 'console.save')}

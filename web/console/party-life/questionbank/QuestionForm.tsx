@@ -76,6 +76,11 @@ export function QuestionForm({ params, stored, onClose }: QuestionFormProps): Re
         topic: { type: 'text', label: t('bank.topic'), longest: 40 },
         isRetired: stored !== undefined && { type: 'yes/no', label: t('bank.retire') },
       }}
+      conflictLabels={
+        type === 'TRUE_FALSE'
+          ? { key: { label: t('bank.key'), format: (letter) => (letter && choices[optionLetters.indexOf(letter)]) ?? '' } }
+          : {}
+      }
       action={saving}
       onSend={(values) => saving.run({ params, body: { ...values, options: isChoice(type) ? linesOf(options) : [], key: toKey() } })}
       onDone={onClose}

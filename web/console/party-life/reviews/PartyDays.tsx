@@ -72,7 +72,7 @@ function OathForm({ organisationId, month, noted }: { organisationId: string; mo
       }}
       ready={draft.value.gatheringId !== ''}
       action={action}
-      onSend={({ gatheringId }) => action.run({ params: { organisationId, gatheringId }, body: {} })}
+      onSend={({ gatheringId }) => action.run({ params: { organisationId, gatheringId }, body: { version: undefined } })}
       submitLabel={t('console.reviews.addOath')}
     />
   )

@@ -4,27 +4,40 @@
 import { Button } from 'antd'
 import { useState } from 'react'
 import { amendedFields, amendReview, grades, openPapers, putOpinion } from '#contract/party-life/reviews'
-import type { ReturnsOf } from '#contract/operation'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { useDraft } from '../../ui/field/draft.ts'
+import { type Draft, useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { formatVotes, type Review, type ReviewedMember } from './review.ts'
-
-type ReviewTexts = ReturnsOf<typeof openPapers>
+import {
+  type OpenedPapers,
+  type OpinionValues,
+  revealOpinion,
+  toOpinionBody,
+  toOpinionValues,
+} from '../../../shared/party-life/reviews/opinionValues.ts'
 
 export function PersonPane({ review, person }: { review: Review; person: ReviewedMember }) {
   const t = useT()
   const address = useUrlState()
   const may = usePermission()
   const isSelf = useSession().me.member?.memberId === person.memberId
-  const [papers, setPapers] = useState<ReviewTexts | null>(null)
+  const [opened, setOpened] = useState<OpenedPapers | null>(null)
+  // After any save the texts may be out of date, and opening them again needs a purpose.
+  const papers = opened?.version === person.version ? opened : null
+  const draft = useDraft(`opinion.${review.year}.${person.memberId}`, toOpinionValues(person, papers), ['opinion'])
+
+  function showPapers(next: OpenedPapers) {
+    setOpened(next)
+    revealOpinion(draft, next)
+  }
+
   return (
     <>
       <DescriptionList
@@ -40,17 +53,15 @@ export function PersonPane({ review, person }: { review: Review; person: Reviewe
           papers !== null && review.state === 'CLOSED' && [t('console.reviews.opinion'), papers.opinion],
         ]}
       />
-      {papers === null && may('decide:review') && <RevealTextsForm review={review} person={person} onOpened={setPapers} />}
+      {papers === null && may('decide:review') && <RevealTextsForm review={review} person={person} onOpened={showPapers} />}
       {isSelf && <p className="note">{t('shared.notOwnAssessment')}</p>}
-      {review.may.includes('opine') && !isSelf && (
-        <OpinionForm key={String(papers === null)} review={review} person={person} papers={papers} />
-      )}
+      {review.may.includes('opine') && !isSelf && <OpinionForm review={review} person={person} draft={draft} />}
       {review.state === 'CLOSED' && may('decide:review') && (
         <div className="buttons">
           <Button onClick={() => address.set({ letter: person.memberId })}>{t('console.reviews.printLetter')}</Button>
         </div>
       )}
-      {review.may.includes('amend') && !isSelf && <AmendmentForm review={review} person={person} />}
+      {review.may.includes('amend') && !isSelf && <AmendmentForm key={person.version} review={review} person={person} />}
     </>
   )
 }
@@ -58,10 +69,10 @@ export function PersonPane({ review, person }: { review: Review; person: Reviewe
 interface RevealTextsFormProps {
   review: Review
   person: ReviewedMember
-  onOpened: (papers: ReviewTexts) => void
+  onOpened: (papers: OpenedPapers) => void
 }
 
-function RevealTextsForm({ review: { organisationId, year, state }, person: { memberId }, onOpened }: RevealTextsFormProps) {
+function RevealTextsForm({ review: { organisationId, year, state }, person: { memberId, version }, onOpened }: RevealTextsFormProps) {
   const t = useT()
   const opening = useAction(openPapers)
   const draft = useDraft(`papers.${year}.${memberId}`, { purpose: state === 'OPINION' ? t('console.reviews.purposeWrite') : '' })
@@ -72,39 +83,34 @@ function RevealTextsForm({ review: { organisationId, year, state }, person: { me
       ready={draft.value.purpose.trim() !== ''}
       action={opening}
       onSend={({ purpose }) => opening.run({ params: { organisationId, year, memberId }, purpose: purpose.trim() })}
-      onDone={onOpened}
+      onDone={(papers) => onOpened({ ...papers, version })}
       submitLabel={t('console.reviews.openPapers')}
     />
   )
 }
 
-function OpinionForm({
-  review: { organisationId, year },
-  person,
-  papers,
-}: {
+interface OpinionFormProps {
   review: Review
   person: ReviewedMember
-  papers: ReviewTexts | null
-}) {
+  draft: Draft<OpinionValues>
+}
+
+function OpinionForm({ review: { organisationId, year }, person: { memberId, probationary }, draft }: OpinionFormProps) {
   const t = useT()
   const toast = useToast()
   const writing = useAction(putOpinion)
-  const { memberId, version, probationary, hasOpinion } = person
-  const isSealed = papers === null && hasOpinion
-  const draft = useDraft(`opinion.${year}.${memberId}`, { grade: person.grade ?? '', opinion: papers?.opinion ?? '' }, ['opinion'])
+  const isSealed = draft.value.opinion === null
+  const label = t('console.reviews.opinion')
   return (
     <Form
       draft={draft}
       fields={{
         grade: !probationary && { type: 'one of', label: t('console.reviews.grade'), none: '—', options: grades },
-        opinion: !isSealed && { type: 'text', longest: 4000, lines: 5, wide: true, label: t('console.reviews.opinion') },
+        opinion: !isSealed && { type: 'text', longest: 4000, lines: 5, wide: true, label },
       }}
+      conflictLabels={{ opinion: { label, format: (opinion) => opinion ?? t('console.reviews.sealedHint') } }}
       action={writing}
-      onSend={({ grade, opinion }) => {
-        const body = { grade: grades.find((one) => one === grade) ?? null, version, ...(isSealed ? {} : { opinion }) }
-        return writing.run({ params: { organisationId, year, memberId }, body })
-      }}
+      onSend={(values) => writing.run({ params: { organisationId, year, memberId }, body: toOpinionBody(values) })}
       onDone={() => toast(t('console.reviews.saved'))}
       submitLabel={t('console.reviews.save')}
     >

@@ -17,7 +17,7 @@ export function Preparation({ review }: { review: Review }) {
   const language = useLanguage()
   const today = useToday()
   const { run, busy, problem } = useAction(putPreparation)
-  const { organisationId, year } = review
+  const { organisationId, year, version } = review
   const canEdit = review.may.includes('prepare')
   return (
     <section aria-label={t('console.reviews.preparation')}>
@@ -31,9 +31,10 @@ export function Preparation({ review }: { review: Review }) {
                 checked={doneOn !== null}
                 disabled={!canEdit || busy}
                 onChange={(event) =>
-                  void run({ params: { organisationId, year }, body: { step, doneOn: event.target.checked ? today : null, note } }).catch(
-                    () => {},
-                  )
+                  void run({
+                    params: { organisationId, year },
+                    body: { step, doneOn: event.target.checked ? today : null, note, version },
+                  }).catch(() => {})
                 }
               />
               <b>{t(preparations.words[step])}</b>
@@ -68,7 +69,7 @@ export function Preparation({ review }: { review: Review }) {
 }
 
 /** Links the review to a confirmed meeting held in or after its year. */
-function MeetingSelect({ review: { organisationId, year } }: { review: Review }) {
+function MeetingSelect({ review: { organisationId, year, version } }: { review: Review }) {
   const t = useT()
   const { run, problem } = useAction(putReview)
   const gatherings = useOperation(listGatherings, {
@@ -86,7 +87,7 @@ function MeetingSelect({ review: { organisationId, year } }: { review: Review })
         options={options.map(({ id }) => id)}
         nameOf={(id) => options.find((one) => one.id === id)?.title ?? ''}
         onChoose={(gatheringId) => {
-          if (gatheringId !== undefined) void run({ params: { organisationId, year }, body: { gatheringId } }).catch(() => {})
+          if (gatheringId !== undefined) void run({ params: { organisationId, year }, body: { gatheringId, version } }).catch(() => {})
         }}
       />
       <FormError problem={problem} />

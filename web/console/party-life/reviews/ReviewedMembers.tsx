@@ -10,7 +10,9 @@ import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { DataTable } from '../../ui/list/DataTable.tsx'
 import { useReviewedColumns } from './columns.tsx'
-import { type Grade, noVotes, type Review, type ReviewedMember, type Votes } from './review.ts'
+import { formatVotes, type Grade, noVotes, type Review, type ReviewedMember, type Votes } from './review.ts'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
+import { useFormValues } from '../../../shared/questions.ts'
 
 interface ReviewedMembersProps {
   review: Review
@@ -48,35 +50,43 @@ export function ReviewedMembers({ review, openId, onOpen }: ReviewedMembersProps
   )
 }
 
-interface EnteredVotes {
-  paper: Votes
-  masses: Votes
-}
+const voteKinds = ['paper', 'masses'] as const
+type VoteKind = (typeof voteKinds)[number]
+
+/** One value for each member and kind of vote, so that the entries of two officers merge. */
+type TallyValues = { massVoters: number; version: number } & Record<`${VoteKind}.${string}`, Votes>
+
+const toTallyValues = ({ massVoters, version, people }: Review): TallyValues => ({
+  ...Object.fromEntries(people.flatMap((row) => voteKinds.map((kind) => [`${kind}.${row.memberId}`, row[kind] ?? noVotes()]))),
+  massVoters,
+  version,
+})
 
 /** Edits vote counts by keyboard: Tab moves to the next field and Enter saves. */
 function TallyForm({ review, onClose }: { review: Review; onClose: () => void }) {
   const t = useT()
   const toast = useToast()
   const { run, busy, problem } = useAction(putTallies)
-  const [massVoters, setMassVoters] = useState(review.massVoters)
-  const [entered, setEntered] = useState<Record<string, EnteredVotes>>(() =>
-    Object.fromEntries(review.people.map((row) => [row.memberId, { paper: row.paper ?? noVotes(), masses: row.masses ?? noVotes() }])),
-  )
+  const edit = useFormValues(toTallyValues(review))
+  const { massVoters, version } = edit.value
   const { organisationId, year } = review
   // Users cannot enter the votes about themselves.
   const ownMemberId = useSession().me.member?.memberId
   const people = review.people.filter(({ memberId }) => memberId !== ownMemberId)
   const isCounted = review.state === 'OPINION' && (review.ballots ?? 0) > 0
-  const votesOf = (memberId: string): EnteredVotes => entered[memberId] ?? { paper: noVotes(), masses: noVotes() }
+  const votesOf = (memberId: string, kind: VoteKind): Votes => edit.value[`${kind}.${memberId}`] ?? noVotes()
+  const rowLabels = review.people.flatMap(({ memberId, name }) =>
+    voteKinds.map((kind) => [`${kind}.${memberId}`, { label: `${name} ${t(`console.reviews.${kind}`)}`, format: formatVotes }] as const),
+  )
 
   async function save() {
-    const rows = people.map(({ memberId }) => ({ memberId, ...votesOf(memberId) }))
-    await run({ params: { organisationId, year }, body: { massVoters, rows } })
+    const rows = people.map(({ memberId }) => ({ memberId, paper: votesOf(memberId, 'paper'), masses: votesOf(memberId, 'masses') }))
+    await run({ params: { organisationId, year }, body: { massVoters, rows, version } })
     toast(t('console.reviews.saved'))
     onClose()
   }
 
-  const cell = (row: ReviewedMember, kind: keyof EnteredVotes, grade: Grade) => (
+  const cell = (row: ReviewedMember, kind: VoteKind, grade: Grade) => (
     <CountInput
       key={grade}
       aria-label={t('console.reviews.cellOf', {
@@ -84,12 +94,9 @@ function TallyForm({ review, onClose }: { review: Review; onClose: () => void })
         kind: t(kind === 'paper' ? 'console.reviews.paper' : 'console.reviews.masses'),
         grade: t(grades.words[grade]),
       })}
-      value={votesOf(row.memberId)[kind][grade]}
+      value={votesOf(row.memberId, kind)[grade]}
       readOnly={isCounted && kind === 'paper'}
-      onCount={(count) => {
-        const before = votesOf(row.memberId)
-        setEntered({ ...entered, [row.memberId]: { ...before, [kind]: { ...before[kind], [grade]: count } } })
-      }}
+      onCount={(count) => edit.change({ [`${kind}.${row.memberId}`]: { ...votesOf(row.memberId, kind), [grade]: count } })}
     />
   )
 
@@ -104,7 +111,7 @@ function TallyForm({ review, onClose }: { review: Review; onClose: () => void })
       <p className="quiet">{t('console.reviews.talliesHint')}</p>
       <label className="buttons">
         {t('console.reviews.massVoters')}
-        <CountInput value={massVoters} onCount={setMassVoters} />
+        <CountInput value={massVoters} onCount={(count) => edit.change({ massVoters: count })} />
       </label>
       <DataTable
         embedded
@@ -117,7 +124,13 @@ function TallyForm({ review, onClose }: { review: Review; onClose: () => void })
           { key: 'masses', title: t('console.reviews.masses'), cell: (row) => grades.map((grade) => cell(row, 'masses', grade)) },
         ]}
       />
-      <FormError problem={problem} />
+      <EditConflict
+        edit={edit}
+        labels={{ ...Object.fromEntries(rowLabels), massVoters: t('console.reviews.massVoters') }}
+        problem={problem}
+      >
+        <FormError problem={problem} />
+      </EditConflict>
       <div className="buttons">
         <Button htmlType="submit" type="primary" loading={busy}>
           {t('console.reviews.saveTallies')}

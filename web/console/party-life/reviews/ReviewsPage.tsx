@@ -151,7 +151,7 @@ function ReviewYear({ organisation, year, begun, choice }: ReviewYearProps) {
           ? {
               key: person.memberId,
               title: person.name,
-              body: <PersonPane key={`${person.memberId}${person.version}`} review={request.data} person={person} />,
+              body: <PersonPane key={person.memberId} review={request.data} person={person} />,
             }
           : null
   return (
@@ -169,7 +169,11 @@ function StartReview({ organisationId, year }: { organisationId: string; year: s
   if (!may('write:review')) return <Empty text={t('console.reviews.noneRead')} />
   return (
     <Empty text={t('console.reviews.none')}>
-      <Button type="primary" loading={busy} onClick={() => void run({ params: { organisationId, year }, body: {} }).catch(() => {})}>
+      <Button
+        type="primary"
+        loading={busy}
+        onClick={() => void run({ params: { organisationId, year }, body: { version: 0 } }).catch(() => {})}
+      >
         {t('console.reviews.begin', { year })}
       </Button>
       <FormError problem={problem} />

@@ -125,6 +125,15 @@ function AssignmentForm({ params, stored, onClose }: AssignmentFormProps): React
         dueOn: { type: 'day', label: t('console.assignments.dueOn') },
         isEnded: stored !== undefined && { type: 'yes/no', label: t('console.assignments.end') },
       }}
+      conflictLabels={{
+        packIds: {
+          label: t('console.assignments.courses'),
+          format: (ids) =>
+            ids
+              .map((id) => options.find(({ value }) => value === id)?.label ?? stored?.courses.find(({ packId }) => packId === id)?.title)
+              .join('\n'),
+        },
+      }}
       action={saving}
       onSend={(body) => saving.run({ params, body })}
       onDone={onClose}

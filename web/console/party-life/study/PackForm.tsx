@@ -2,8 +2,7 @@
 import { Button } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
-import { getPack, type Pack as PackShape, partKinds, putPack } from '#contract/party-life/study'
-import { call } from '../../../shared/client.ts'
+import { type Pack as PackShape, partKinds, putPack } from '#contract/party-life/study'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
@@ -77,7 +76,6 @@ export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
           },
         })
       }
-      readAgain={async () => toFormValues(await call(getPack, { params: { packId } }))}
       onDone={() => onDone(packId)}
       submitLabel={t('console.study.submit')}
       toldBelow={{ parts: t('console.study.parts') }}

@@ -50,9 +50,9 @@ function AdmissionListPage() {
   return (
     <Page title={t('admission.title')} back="/meetings" foot={request.data?.begins === true ? begin : undefined}>
       <QueryBoundary request={request}>
-        {({ items, more, toJoin, quota, books }) => (
+        {({ items, more, toJoin, ...board }) => (
           <div className="admission">
-            <QuotaAndBooks organisationId={organisationId} face={mobileComponents} quota={quota} books={books} />
+            <QuotaAndBooks organisationId={organisationId} face={mobileComponents} board={board} />
             {items.length === 0 && <Empty text={t(ended ? 'admission.noneEnded' : 'admission.none')} />}
             <LinkList
               rows={items.map((row) => ({

@@ -21,6 +21,7 @@ import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { Disputes } from './Disputes.tsx'
 import { RegistrationHistory } from './RegistrationPage.tsx'
+import { useFormValues } from '../../../shared/questions.ts'
 
 type FloatingTask = z.output<typeof FloatTurnShape>
 type Person = FloatingTask['people'][number]
@@ -157,14 +158,19 @@ function TaskActions({ turn: { turn, side, act: actionName }, person, organisati
 /** Form to assign the branch contact (支部联系人), a member who stays in touch with the floating member. */
 function AssignContactSheet({ person, organisationId, onClose }: Omit<TaskActionsProps, 'turn'> & { onClose: () => void }) {
   const t = useT()
-  const [contactId, setContactId] = useState('')
   const { registrationId, memberId, name } = person
   const { data: registration } = useOperation(getRegistration, { params: { organisationId, registrationId } })
   const members = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } }).data?.items ?? []
   const { run, busy, problem } = useAction(putRegistration)
+  const answers = useFormValues({ contactId: registration?.contactId ?? '', version: registration?.version })
+  const { contactId, version } = answers.value
+  // The registration loads after the sheet has opened.
+  if (version === undefined && registration !== undefined)
+    answers.rebase({ contactId, version: registration.version }, { contactId: '', version: registration.version })
+  const nameOf = (id: string) => members.find((member) => member.id === id)?.name ?? ''
   async function save() {
     if (registration === undefined) return
-    const { reason, destination, outOn, expectedBackOn, note, version } = registration
+    const { reason, destination, outOn, expectedBackOn, note } = registration
     const body = { memberId, reason, destination, outOn, expectedBackOn, note, version, contactId }
     await run({ params: { organisationId, registrationId }, body })
   }
@@ -175,6 +181,8 @@ function AssignContactSheet({ person, organisationId, onClose }: Omit<TaskAction
       ready={contactId !== '' && registration !== undefined}
       busy={busy}
       problem={problem}
+      answers={answers}
+      conflictLabels={{ contactId: { label: t('mobile.floating.contact'), format: nameOf } }}
       errorFields={['body.contactId']}
       onSend={save}
       onClose={onClose}
@@ -186,7 +194,7 @@ function AssignContactSheet({ person, organisationId, onClose }: Omit<TaskAction
             none={t('mobile.floating.turns.choose')}
             value={contactId}
             options={members.filter(({ id }) => id !== memberId).map(({ id, name: contact }) => ({ value: id, name: contact }))}
-            onChange={setContactId}
+            onChange={(id) => answers.change({ contactId: id })}
           />
         )}
       </Field>

@@ -3,9 +3,9 @@
  * article.
  */
 import { useState, type FormEvent } from 'react'
+import type { BodyIn } from '#contract/operation'
 import { floatReasons, registerMyself } from '#contract/party-life/floating'
 import { departureAdvice } from '#rules'
-import type { Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { dynamicKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
@@ -22,6 +22,7 @@ import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { type RejectedCommand, useRejectedCommand } from '../../portal/sync/useRejectedCommand.ts'
 import { DestinationFields, toDestination, toDestinationValues, type DestinationValues, emptyDestination } from './DestinationFields.tsx'
 import { areaNameOf, type MyFloating, type Registration } from './model.ts'
+import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
 
 /** Errors for these paths appear beside their fields. */
 const inlineErrorPaths = ['body.destination', 'body.reason', 'body.outOn', 'body.expectedBackOn', 'body.contactId']
@@ -52,25 +53,51 @@ export function RegistrationForm(props: RegistrationFormProps) {
 
 function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused: RejectedCommand<typeof registerMyself> | undefined }) {
   const t = useT()
-  const initial = refused?.body ?? before
   const [id] = useState(() => before?.id ?? refused?.params.registrationId ?? newId())
   const nameOf = (province: string) => t(dynamicKey(`mobile.floating.place.${province}`), { lng: 'zh' })
   const { me } = useSession()
-  const draft = useDraft<RegistrationValues>(`away.${before?.id ?? ''}`, me.accountId, {
-    reason: initial?.reason ?? 'WORK',
-    going:
-      initial === undefined
-        ? emptyDestination
-        : toDestinationValues(initial.destination, refused || !before ? '' : areaNameOf(before), nameOf),
-    outOn: initial?.outOn ?? today(),
-    backOn: initial?.expectedBackOn ?? '',
-    contactId: initial?.contactId ?? '',
-    version: before?.version,
-  })
+  const toValues = (from: BodyIn<typeof registerMyself> | undefined): RegistrationValues => {
+    const areaName = before !== undefined && before.destination.areaCode === from?.destination.areaCode ? areaNameOf(before) : ''
+    return {
+      reason: from?.reason ?? 'WORK',
+      going: from === undefined ? emptyDestination : toDestinationValues(from.destination, areaName, nameOf),
+      outOn: from?.outOn ?? today(),
+      backOn: from?.expectedBackOn ?? '',
+      contactId: from?.contactId ?? '',
+      version: before && from?.version,
+    }
+  }
+  const saved = toValues(before)
+  const draft = useDraft(`away.${before?.id ?? ''}`, me.accountId, toValues(refused?.body ?? before))
   const { reason, going, outOn, backOn, contactId, version } = draft.value
+  const [opened] = useState(saved)
+  const [mergedWith, setMergedWith] = useState<RegistrationValues>()
   const registering = useAction(registerMyself)
   const { run, busy } = registering
-  const problem = registering.problem ?? refused?.problem ?? null
+  const problem = registering.problem ?? (mergedWith ? null : (refused?.problem ?? null))
+  const edit = {
+    value: draft.value,
+    saved,
+    base: [mergedWith, opened].find((values) => values?.version === version),
+    rebase(values: RegistrationValues, base: RegistrationValues) {
+      draft.change(values)
+      setMergedWith(base)
+    },
+  }
+  const labels: ConflictLabels<RegistrationValues> = {
+    reason: { type: 'one of', label: t('mobile.floating.form.reason'), options: floatReasons },
+    going: {
+      label: t('mobile.floating.form.where'),
+      format: ({ name, place, unit, fixed }) =>
+        [name, place, unit, t(fixed ? 'mobile.floating.form.fixedYes' : 'mobile.floating.form.fixedNo')].join(' '),
+    },
+    outOn: t('mobile.floating.form.outOn'),
+    backOn: t('mobile.floating.form.backOn'),
+    contactId: {
+      label: t('mobile.floating.form.contact'),
+      format: (chosen) => my.contacts.find(({ memberId }) => memberId === chosen)?.name ?? '',
+    },
+  }
   const expectedBackOn = backOn === '' ? null : backOn
 
   async function submit(event: FormEvent) {
@@ -84,13 +111,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
       note: before?.note ?? '',
       version,
     }
-    try {
-      await run({ params: { registrationId: id }, body })
-    } catch (error) {
-      // Drop the stale draft. The form continues with the rejected values and the current version.
-      if ((error as Problem).code === 'STALE_VERSION') draft.clear()
-      throw error
-    }
+    await run({ params: { registrationId: id }, body })
     draft.clear()
     onDone()
   }
@@ -139,7 +160,9 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
         </Field>
       </section>
       {outOn !== '' && <AdviceCard outOn={outOn} expectedBackOn={expectedBackOn} fixed={going.fixed} />}
-      <ErrorMessage problem={problem} except={inlineErrorPaths} />
+      <EditConflict edit={edit} labels={labels} problem={problem}>
+        <ErrorMessage problem={problem} except={inlineErrorPaths} />
+      </EditConflict>
       <button type="submit" className="button wide" disabled={busy || going.code === '' || outOn === ''}>
         {t(before === undefined ? 'mobile.floating.form.send' : 'mobile.floating.form.change')}
       </button>

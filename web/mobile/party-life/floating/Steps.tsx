@@ -12,6 +12,7 @@ import { FormSheet } from '../../ui/FormSheet.tsx'
 import { useRejectedCommand } from '../../portal/sync/useRejectedCommand.ts'
 import { DestinationFields, toDestination, toDestinationValues, type DestinationValues, emptyDestination } from './DestinationFields.tsx'
 import type { Registration } from './model.ts'
+import { useFormValues } from '../../../shared/questions.ts'
 
 interface StepProps {
   registration: Registration
@@ -81,8 +82,9 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
 /** Form to change the expected return date. The home branch is notified. */
 export function ReturnDateSheet({ registration, onClose }: StepProps) {
   const t = useT()
-  const { id, reason, destination, outOn, contactId, note, version } = registration
-  const [backOn, setBackOn] = useState(registration.expectedBackOn ?? '')
+  const { id, reason, destination, outOn, contactId, note } = registration
+  const answers = useFormValues({ backOn: registration.expectedBackOn ?? '', version: registration.version })
+  const { backOn, version } = answers.value
   const { run, busy, problem } = useAction(registerMyself)
   const body = { reason, destination, outOn, contactId, note, version, expectedBackOn: backOn === '' ? null : backOn }
   return (
@@ -91,6 +93,8 @@ export function ReturnDateSheet({ registration, onClose }: StepProps) {
       submitLabel={t('mobile.floating.send.BACK')}
       busy={busy}
       problem={problem}
+      answers={answers}
+      conflictLabels={{ backOn: t('mobile.floating.form.backOn') }}
       errorFields={['body.expectedBackOn']}
       onSend={() => run({ params: { registrationId: id }, body })}
       onClose={onClose}
@@ -101,7 +105,13 @@ export function ReturnDateSheet({ registration, onClose }: StepProps) {
         error={problem?.of('body.expectedBackOn')}
       >
         {(attributes) => (
-          <input {...attributes} type="date" min={outOn} value={backOn} onChange={(event) => setBackOn(event.target.value)} />
+          <input
+            {...attributes}
+            type="date"
+            min={outOn}
+            value={backOn}
+            onChange={(event) => answers.change({ backOn: event.target.value })}
+          />
         )}
       </Field>
     </FormSheet>

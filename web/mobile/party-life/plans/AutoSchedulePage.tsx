@@ -108,7 +108,10 @@ function Proposals({ title: heading, of, wholeYear }: { title: string; of: YearP
     const title = kit === undefined ? localize(item.title) : t('mobile.arrange.withKit', { title: localize(item.title), kit: kit.title })
     const agenda = [...(kit?.agenda ?? []), ...agendaOf(getAgendaLines(item), item.lineIds)]
     const params = { organisationId: of.organisationId, gatheringId: item.id }
-    return call(putGathering, { params, body: { title, segments, agenda, mode, place, groupId, ...plannedTimesOf(item) } })
+    return call(putGathering, {
+      params,
+      body: { title, segments, agenda, mode, place, groupId, ...plannedTimesOf(item), version: undefined },
+    })
   }
 
   const addTo = ({ id, segments, agenda, lineIds }: (typeof added)[number]) =>

@@ -79,6 +79,7 @@ function KitDetail({ of, kit }: { of: YearPlanData; kit: Kit }) {
       place: series?.place ?? '',
       agenda: kit.agenda,
       ...moments,
+      version: undefined,
     }
     await planning.run({ params, body })
     navigate(gatheringHref({ organisationId: of.organisationId, id: ids.gatheringId }), { replace: true })

@@ -18,6 +18,7 @@ import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { SeriesLine } from './SeriesLine.tsx'
+import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
 import './year.css'
 
 type Series = Basis['series'][number]
@@ -26,10 +27,11 @@ export function SeriesPage() {
   const t = useT()
   const { post } = useSession()
   const request = useOperation(getPlanBasis, { params: { organisationId: post?.organisationId ?? '' }, query: {} })
-  const [editing, setEditing] = useState<Series | 'new'>()
+  /** The id of a series, or 'new'. */
+  const [editing, setEditing] = useState<string>()
   if (request.data !== undefined && editing !== undefined) {
     const close = () => setEditing(undefined)
-    return <SeriesForm basis={request.data} series={editing === 'new' ? undefined : editing} onClose={close} />
+    return <SeriesForm basis={request.data} series={request.data.series.find(({ id }) => id === editing)} onClose={close} />
   }
   return (
     <Page title={t('mobile.series.title')} back="/year">
@@ -40,7 +42,7 @@ export function SeriesPage() {
               {basis.series.map((series) => (
                 <article key={series.id} className="card">
                   <SeriesLine series={series} />
-                  <button type="button" className="text" onClick={() => setEditing(series)}>
+                  <button type="button" className="text" onClick={() => setEditing(series.id)}>
                     {t('mobile.series.edit')}
                   </button>
                 </article>
@@ -49,7 +51,7 @@ export function SeriesPage() {
               <button type="button" className="button outline" onClick={() => setEditing('new')}>
                 {t('mobile.series.add')}
               </button>
-              <MarketForm key={basis.version} basis={basis} />
+              <MarketForm basis={basis} />
             </>
           )}
         </QueryBoundary>
@@ -92,7 +94,7 @@ interface SeriesFormProps {
 function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
   const t = useT()
   const [seriesId] = useState(() => series?.id ?? newId())
-  const answers = useFormValues(() => toFormValues(series ?? { title: t('mobile.series.usualTitle') }))
+  const answers = useFormValues(toFormValues(series ?? { title: t('mobile.series.usualTitle') }))
   const { value: values, change } = answers
   const { by, kinds, months } = values
   const { run, busy, problem } = useAction(putSeries)
@@ -101,7 +103,7 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
 
   function save(until: string | null) {
     const { title, groupId, start, minutes, place } = values
-    const { mode = 'ONSITE', from = today(), version } = series ?? {}
+    const { mode = 'ONSITE', from = today(), version } = values
     const group = kinds.includes('GROUP_MEETING') ? groupId || null : null
     const body = { title, kinds, groupId: group, months, on: toRecurrence(values), start, minutes, mode, place, from, until, version }
     run({ params: { organisationId: basis.organisationId, seriesId }, body }).then(onClose, () => {})
@@ -109,7 +111,7 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
 
   function submit(event: FormEvent) {
     event.preventDefault()
-    save(series?.until ?? null)
+    save(values.until ?? null)
   }
 
   const fields = {
@@ -144,13 +146,22 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
     minutes: { type: 'count', label: t('mobile.series.minutes'), short: true },
     place: { type: 'text', label: t('shared.plan.place'), longest: 120 },
   } satisfies Questions<typeof values>
+  const monthName = (month: number) => t(`shared.period.m${String(month).padStart(2, '0') as '01'}`)
+  const labels: ConflictLabels<typeof values> = {
+    ...fields,
+    kinds: { label: t('mobile.plan.kinds'), format: (chosen) => chosen.map((kind) => t(segmentKinds.words[kind])).join('\n') },
+    months: { label: t('mobile.series.inMonths'), format: (chosen) => chosen.map(monthName).join(' ') },
+    until: t('mobile.series.end'),
+  }
   return (
     <Page
       title={t(series === undefined ? 'mobile.series.add' : 'mobile.series.edit')}
       back="/year/series"
       foot={
         <>
-          <ErrorMessage problem={problem} except={['body.kinds', 'body.months', ...errorPathsOf(fields)]} />
+          <EditConflict edit={answers} labels={labels} problem={problem}>
+            <ErrorMessage problem={problem} except={['body.kinds', 'body.months', ...errorPathsOf(fields)]} />
+          </EditConflict>
           <div className="acts">
             <button type="button" className="button outline" onClick={onClose}>
               {t('mobile.series.back')}
@@ -179,7 +190,7 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
           label={t('mobile.series.inMonths')}
           error={fieldError('months')}
           chosen={months}
-          options={allMonths.map((value) => ({ value, name: t(`shared.period.m${String(value).padStart(2, '0') as '01'}`) }))}
+          options={allMonths.map((value) => ({ value, name: monthName(value) }))}
           onChange={(chosen) => change({ months: chosen.toSorted((a, b) => a - b) })}
         />
         {series !== undefined && series.until === null && (
@@ -205,6 +216,7 @@ interface MarketValues {
   days: number
   from: string
   wish: Basis['marketWish']
+  version: number
 }
 
 function toMarketRule({ by, numbers, days, from }: MarketValues): Basis['market'] {
@@ -217,44 +229,59 @@ function MarketForm({ basis }: { basis: Basis }) {
   const t = useT()
   const localize = useLocalize()
   const { organisationId, market, marketWish, version } = basis
-  const answers = useFormValues<MarketValues>(() => ({
+  const answers = useFormValues<MarketValues>({
     by: market?.by ?? 'NONE',
     numbers: market === null || market.by === 'EVERY' ? [] : market.by === 'BRANCH' ? market.branches : market.ends,
     days: 6,
     from: today(),
     wish: marketWish,
     ...(market?.by === 'EVERY' && market),
-  }))
-  const { value: values, change } = answers
+    version,
+  })
+  const { value: values, base, saved, change, rebase } = answers
+  // The form is always open, so it follows the stored values until the user changes it.
+  if (values === base && values.version < version) rebase(saved, saved)
   const { by, numbers, wish } = values
   const { run, busy, problem } = useAction(putMarketDays)
   const choices = by === 'BRANCH' ? earthlyBranches : by === 'LUNAR_TEN' || by === 'SOLAR_TEN' ? digits : []
-  const save = () =>
-    run({ params: { organisationId }, body: { market: toMarketRule(values), marketWish: by === 'NONE' ? 'NONE' : wish, version } })
+  const numberName = (value: number) => t(dynamicKey(by === 'BRANCH' ? `mobile.market.branch.b${value}` : `mobile.market.digit.d${value}`))
+  const cycleField = {
+    type: 'one of',
+    label: t('mobile.market.by'),
+    ...optionsFrom(marketCycles.map((recurrence) => [recurrence, t(`mobile.market.ways.${recurrence}`)])),
+    also: () => ({ numbers: [] }),
+  } as const
+  const labels: ConflictLabels<MarketValues> = {
+    by: cycleField,
+    numbers: {
+      label: t('mobile.market.title'),
+      format: (chosen) => {
+        const rule = toMarketRule(chosen === numbers ? values : saved)
+        return rule === null ? '' : localize(formatMarket(rule))
+      },
+    },
+    days: t('mobile.market.days'),
+    from: t('mobile.market.from'),
+    wish: { type: 'one of', label: t('mobile.market.wish'), options: marketWishes },
+  }
+
+  async function save() {
+    const body = { market: toMarketRule(values), marketWish: by === 'NONE' ? ('NONE' as const) : wish, version: values.version }
+    const stored = { ...values, version: (await run({ params: { organisationId }, body })).version }
+    rebase(stored, stored)
+  }
+
   return (
     <section className="card">
       <h2>{t('mobile.market.title')}</h2>
       <p className="quiet">{market === null ? t('mobile.market.none') : localize(formatMarket(market))}</p>
-      <Fields
-        {...answers}
-        fields={{
-          by: {
-            type: 'one of',
-            label: t('mobile.market.by'),
-            ...optionsFrom(marketCycles.map((recurrence) => [recurrence, t(`mobile.market.ways.${recurrence}`)])),
-            also: () => ({ numbers: [] }),
-          },
-        }}
-      />
+      <Fields {...answers} fields={{ by: cycleField }} />
       {choices.length > 0 && (
         <Chips
           label={t('mobile.market.title')}
           quiet
           chosen={numbers}
-          options={choices.map((value) => ({
-            value,
-            name: t(by === 'BRANCH' ? dynamicKey(`mobile.market.branch.b${value}`) : dynamicKey(`mobile.market.digit.d${value}`)),
-          }))}
+          options={choices.map((value) => ({ value, name: numberName(value) }))}
           onChange={(chosen) => change({ numbers: chosen })}
         />
       )}
@@ -267,7 +294,9 @@ function MarketForm({ basis }: { basis: Basis }) {
           wish: by !== 'NONE' && { type: 'one of', label: t('mobile.market.wish'), options: marketWishes, spread: true },
         }}
       />
-      <ErrorMessage problem={problem} except={by === 'EVERY' ? ['body.market.days', 'body.market.from'] : []} />
+      <EditConflict edit={answers} labels={labels} problem={problem}>
+        <ErrorMessage problem={problem} except={by === 'EVERY' ? ['body.market.days', 'body.market.from'] : []} />
+      </EditConflict>
       <button
         type="button"
         className="button outline"

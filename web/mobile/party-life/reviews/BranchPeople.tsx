@@ -14,6 +14,8 @@ import { Page } from '../../ui/Page.tsx'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { type Review, useReviewYear } from './model.ts'
 import { type Grade, gradeOptions } from './gradeLabels.ts'
+import { type OpenedPapers, revealOpinion, toOpinionBody, toOpinionValues } from '../../../shared/party-life/reviews/opinionValues.ts'
+import { useFormValues } from '../../../shared/questions.ts'
 
 type Person = Review['people'][number]
 
@@ -91,17 +93,19 @@ function OpinionSheet({ review, person, onClose }: { review: Review; person: Per
   const { memberId } = person
   const papers = useAction(openPapers)
   const { run, busy, problem } = useAction(putOpinion)
-  const [grade, setGrade] = useState<Grade | null>(person.grade)
-  const [opinion, setOpinion] = useState<string | undefined>(person.hasOpinion ? undefined : '')
-  const [assessment, setAssessment] = useState<string | null>(null)
+  const [opened, setOpened] = useState<OpenedPapers | null>(null)
+  // After a colleague's save the texts may be out of date.
+  const current = opened?.version === person.version ? opened : null
+  const assessment = current?.assessment ?? null
+  const answers = useFormValues(toOpinionValues(person, current))
+  const { grade, opinion } = answers.value
 
   async function open() {
     const found = await papers.run({ params: { organisationId, year, memberId }, purpose: t('mobile.reviews.branch.purpose') })
-    setAssessment(found.assessment)
-    setOpinion(found.opinion)
+    const next = { ...found, version: person.version }
+    setOpened(next)
+    revealOpinion(answers, next)
   }
-
-  const body = { grade: person.probationary ? null : grade, version: person.version, ...(opinion === undefined ? {} : { opinion }) }
 
   return (
     <FormSheet
@@ -109,8 +113,13 @@ function OpinionSheet({ review, person, onClose }: { review: Review; person: Per
       submitLabel={t('mobile.reviews.save')}
       busy={busy}
       problem={problem}
+      answers={answers}
+      conflictLabels={{
+        grade: { type: 'one of', label: t('mobile.reviews.branch.grade'), options: grades },
+        opinion: { label: t('mobile.reviews.branch.opinion'), format: (text) => text ?? t('mobile.reviews.branch.sealed') },
+      }}
       errorFields={['body.opinion']}
-      onSend={() => run({ params: { organisationId, year, memberId }, body })}
+      onSend={() => run({ params: { organisationId, year, memberId }, body: toOpinionBody(answers.value) })}
       onClose={onClose}
     >
       {(['peers', 'masses'] as const).map((who) => {
@@ -136,14 +145,25 @@ function OpinionSheet({ review, person, onClose }: { review: Review; person: Per
         <p className="prose">{assessment === '' ? t('mobile.reviews.branch.noAssessment') : assessment}</p>
       )}
       {!person.probationary && (
-        <Choice label={t('mobile.reviews.branch.grade')} value={grade ?? ('' as Grade)} options={gradeOptions(t)} onChange={setGrade} />
+        <Choice
+          label={t('mobile.reviews.branch.grade')}
+          value={grade as Grade}
+          options={gradeOptions(t)}
+          onChange={(next) => answers.change({ grade: next })}
+        />
       )}
-      {opinion === undefined ? (
+      {opinion === null ? (
         <p className="quiet">{t('mobile.reviews.branch.sealed')}</p>
       ) : (
         <Field label={t('mobile.reviews.branch.opinion')} error={problem?.of('body.opinion')}>
           {(attributes) => (
-            <textarea {...attributes} rows={5} maxLength={4000} value={opinion} onChange={(event) => setOpinion(event.target.value)} />
+            <textarea
+              {...attributes}
+              rows={5}
+              maxLength={4000}
+              value={opinion}
+              onChange={(event) => answers.change({ opinion: event.target.value })}
+            />
           )}
         </Field>
       )}

@@ -95,7 +95,7 @@ function StartReviewCard({ organisationId }: { organisationId: string }) {
         type="button"
         className="button wide"
         disabled={busy}
-        onClick={() => void run({ params: { organisationId, year }, body: {} }).catch(() => {})}
+        onClick={() => void run({ params: { organisationId, year }, body: { version: 0 } }).catch(() => {})}
       >
         {t('mobile.reviews.branch.begin')}
       </button>
@@ -123,14 +123,14 @@ function Preparation({ review }: { review: Review }) {
   const t = useT()
   const language = useLanguage()
   const { run, busy, problem } = useAction(putPreparation)
-  const { organisationId, year } = review
+  const { organisationId, year, version } = review
   // Optimistic state, shown until the server responds.
   const [touched, setTouched] = useState<Partial<Record<Step, boolean>>>({})
 
   function tick(step: Step, done: boolean, note: string) {
     setTouched({ ...touched, [step]: done })
     const settle = () => setTouched({})
-    run({ params: { organisationId, year }, body: { step, doneOn: done ? today() : null, note } }).then(settle, settle)
+    run({ params: { organisationId, year }, body: { step, doneOn: done ? today() : null, note, version } }).then(settle, settle)
   }
 
   return (

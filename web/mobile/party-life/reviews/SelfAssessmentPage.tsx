@@ -13,10 +13,12 @@ import { Page } from '../../ui/Page.tsx'
 import { useEncryptedValue } from '../../ui/useEncryptedValue.ts'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { type Grade, gradeOptions } from './gradeLabels.ts'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 
 interface SelfAssessmentValues {
   text: string
   own: Grade | 'NONE'
+  version: number
 }
 
 export function SelfAssessmentPage() {
@@ -34,7 +36,8 @@ export function SelfAssessmentPage() {
           ) : (
             <Form
               year={review.year}
-              before={draft.value?.year === review.year ? draft.value : { text: review.assessment, own: review.ownGrade ?? 'NONE' }}
+              saved={{ text: review.assessment, own: review.ownGrade ?? 'NONE', version: review.assessmentVersion }}
+              unsent={draft.value?.year === review.year ? draft.value : undefined}
               keep={(values) => draft.keep(values && { ...values, year: review.year })}
             />
           )
@@ -46,27 +49,36 @@ export function SelfAssessmentPage() {
 
 interface FormProps {
   year: string
-  before: SelfAssessmentValues
+  saved: SelfAssessmentValues
+  /** The draft on this device. One from an earlier release has no version. */
+  unsent: Partial<SelfAssessmentValues> | undefined
   /** Saves the unsent draft, encrypted, on this device. Pass null after sending. */
   keep: (values: SelfAssessmentValues | null) => void
 }
 
-function Form({ year, before, keep }: FormProps) {
+function Form({ year, saved, unsent, keep }: FormProps) {
   const t = useT()
   const [, navigate] = useLocation()
   const { run, busy, problem } = useAction(putMyAssessment)
-  const [values, setValues] = useState(before)
-  const { text, own } = values
+  const [values, setValues] = useState({ ...saved, ...unsent })
+  const { text, own, version } = values
+  const [base, setBase] = useState(version === saved.version ? saved : undefined)
+  const options = [...gradeOptions(t), { value: 'NONE' as const, name: t('mobile.reviews.assess.noGrade') }]
 
   function write(part: Partial<SelfAssessmentValues>) {
-    const next = { text, own, ...part }
+    const next = { text, own, version, ...part }
     setValues(next)
     keep(next)
   }
 
+  function rebase(next: SelfAssessmentValues, nextBase: SelfAssessmentValues) {
+    write(next)
+    setBase(nextBase)
+  }
+
   async function send(event: FormEvent) {
     event.preventDefault()
-    await run({ params: { year }, body: { text, ownGrade: own === 'NONE' ? null : own } })
+    await run({ params: { year }, body: { text, ownGrade: own === 'NONE' ? null : own, version } })
     keep(null)
     navigate('/reviews', { replace: true })
   }
@@ -79,15 +91,19 @@ function Form({ year, before, keep }: FormProps) {
             <textarea {...attributes} rows={10} maxLength={8000} value={text} onChange={(event) => write({ text: event.target.value })} />
           )}
         </Field>
-        <Choice
-          label={t('mobile.reviews.assess.grade')}
-          value={own}
-          options={[...gradeOptions(t), { value: 'NONE' as const, name: t('mobile.reviews.assess.noGrade') }]}
-          onChange={(grade) => write({ own: grade })}
-        />
+        <Choice label={t('mobile.reviews.assess.grade')} value={own} options={options} onChange={(grade) => write({ own: grade })} />
       </section>
       <p className="note">{t('mobile.reviews.assess.sealed')}</p>
-      <ErrorMessage problem={problem} except={['body.text']} />
+      <EditConflict
+        edit={{ value: { text, own, version }, base, saved, rebase }}
+        labels={{
+          text: t('mobile.reviews.assess.text'),
+          own: { label: t('mobile.reviews.assess.grade'), format: (grade) => options.find(({ value }) => value === grade)?.name ?? '' },
+        }}
+        problem={problem}
+      >
+        <ErrorMessage problem={problem} except={['body.text']} />
+      </EditConflict>
       <button type="submit" className="button wide" disabled={busy || text.trim() === ''}>
         {t('mobile.reviews.assess.send')}
       </button>

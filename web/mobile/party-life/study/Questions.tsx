@@ -13,6 +13,7 @@ import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { AskQuestionForm } from './AskQuestionForm.tsx'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import './study.css'
 
 type Question = z.output<typeof QuestionShape>
@@ -60,15 +61,19 @@ function QuestionCard({ question, answerAt }: { question: Question; answerAt: st
         </>
       )}
       {question.answeredAt === null && answerAt === undefined && <p className="wait">{t('mobile.study.waitsForAnswer')}</p>}
-      {question.answeredAt === null && answerAt !== undefined && <AnswerForm questionId={question.id} organisationId={answerAt} />}
+      {answerAt !== undefined && <AnswerForm question={question} organisationId={answerAt} />}
     </article>
   )
 }
 
-function AnswerForm({ questionId, organisationId }: { questionId: string; organisationId: string }) {
+function AnswerForm({ question, organisationId }: { question: Question; organisationId: string }) {
   const t = useT()
   const answering = useAction(answerQuestion)
-  const answers = useFormValues({ text: '' })
+  const { id: questionId, answer, answeredAt, version } = question
+  const answers = useFormValues({ text: answer, version })
+  const { text } = answers.value
+  // If a colleague answers first, the form stays as long as it holds an unsent text.
+  if (answeredAt !== null && (text === answers.base?.text || text.trim() === answer)) return null
   return (
     <form
       onSubmit={(event) => {
@@ -82,8 +87,10 @@ function AnswerForm({ questionId, organisationId }: { questionId: string; organi
         error={(name) => answering.problem?.of(`body.${name}`)}
         fields={{ text: { type: 'text', label: t('mobile.study.answer'), longest: 2000, lines: 2 } }}
       />
-      <ErrorMessage problem={answering.problem} except={['body.text']} />
-      <button type="submit" className="button small" disabled={answering.busy || answers.value.text.trim() === ''}>
+      <EditConflict edit={answers} labels={{ text: t('mobile.study.answer') }} problem={answering.problem}>
+        <ErrorMessage problem={answering.problem} except={['body.text']} />
+      </EditConflict>
+      <button type="submit" className="button small" disabled={answering.busy || text.trim() === ''}>
         {t('mobile.study.sendAnswer')}
       </button>
     </form>

@@ -8,7 +8,7 @@ import { Link } from 'wouter'
 import { getStudyPlan, listPacks, putStudyPlan, studyForms, type StudyItem } from '#contract/party-life/study'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { optionsFrom, createRowEditor } from '../../../shared/questions.ts'
+import { optionsFrom, createRowEditor, useFormValues } from '../../../shared/questions.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
@@ -66,8 +66,10 @@ function StudyPlanSheet({ params, items: before, version, onClose }: StudyPlanSh
   const t = useT()
   const { run, busy, problem } = useAction(putStudyPlan)
   const packs = useOperation(listPacks, { query: { limit: 200 } }).data?.items ?? []
-  const [items, setItems] = useState<Item[]>([...before])
-  const rows = createRowEditor(items, setItems)
+  const answers = useFormValues({ items: [...before], version })
+  const { items } = answers.value
+  const rows = createRowEditor(items, (next) => answers.change({ items: next }))
+  const formatItem = ({ title, minutes, form }: Item) => `${title} ${t('mobile.study.minutes', { minutes })} ${t(studyForms.words[form])}`
   const add = (packId: string) => {
     const { id = null, title = '', minutes = 45 } = packs.find((pack) => pack.id === packId) ?? {}
     rows.add({ id: newId(), packId: id, title, minutes, form: 'COLLECTIVE' })
@@ -78,7 +80,9 @@ function StudyPlanSheet({ params, items: before, version, onClose }: StudyPlanSh
       submitLabel={t('mobile.study.save')}
       busy={busy}
       problem={problem}
-      onSend={() => run({ params, body: { items, version } })}
+      answers={answers}
+      conflictLabels={{ items: { label: t('mobile.study.ofGathering'), format: (all) => all.map(formatItem).join('\n') } }}
+      onSend={() => run({ params, body: answers.value })}
       onClose={onClose}
     >
       {items.map((item) => (

@@ -37,6 +37,7 @@ export function ThemeDayPanel({ caseDetail: { id, state, entries, organisationId
         plannedStart: momentAt(day, start),
         plannedEnd: momentAt(day, end),
         agenda: [{ id: newId(), title: t('visits.themeDay.agenda', { hall: hall.name }).slice(0, 120) }],
+        version: undefined,
       },
     })
   return (

@@ -15,6 +15,7 @@ import { useAction, useOperation } from '../../query.ts'
 import { useSession } from '../../session.tsx'
 import { Failed, Loading } from '../../states.tsx'
 import { type Board, type Face, question } from './translations.ts'
+import { ConflictTable } from '../../form/ConflictTable.tsx'
 
 interface StartAdmissionProps {
   organisationId: string
@@ -123,12 +124,12 @@ export function StartFromRoster({ organisationId, face, onBegun, toJoin }: Start
 export function QuotaAndBooks({
   organisationId,
   face,
-  quota,
-  books,
-}: Omit<StartAdmissionProps, 'onBegun'> & Pick<Board, 'quota' | 'books'>) {
+  board,
+}: Omit<StartAdmissionProps, 'onBegun'> & { board: Pick<Board, 'quota' | 'books' | 'ownQuotas' | 'quotaVersion'> }) {
   const t = useT()
+  const { quota, books } = board
   const { post } = useSession()
-  const [stocking, planning] = [useAction(putBooks), useAction(putQuota)]
+  const stocking = useAction(putBooks)
   const [open, setOpen] = useState<'books' | 'quota'>()
   const canEdit = post !== null && holds(post.role, 'change:organisation')
   const offered = [
@@ -172,17 +173,53 @@ export function QuotaAndBooks({
           }
         />
       )}
-      {open === 'quota' && (
-        <face.Form
-          {...common}
-          form={{ year: question('admission.quota.year', 'year'), planned: question('admission.quota.planned', 'number') }}
-          act={t('admission.quota.act')}
-          before={{ year: today().slice(0, 4) }}
-          busy={planning.busy}
-          problem={planning.problem}
-          onSend={({ year, planned }, clear) =>
-            void runThen(planning.run({ params, body: { year: Number(year), planned: Number(planned) } }), clear, close)
-          }
+      {open === 'quota' && <QuotaForm {...common} organisationId={organisationId} face={face} board={board} />}
+    </>
+  )
+}
+
+interface QuotaFormProps extends Omit<StartAdmissionProps, 'onBegun'> {
+  name: string
+  board: Pick<Board, 'ownQuotas' | 'quotaVersion'>
+  onClose: () => void
+}
+
+function QuotaForm({ organisationId, face, board: { ownQuotas, quotaVersion }, name, onClose }: QuotaFormProps) {
+  const t = useT()
+  const { run, busy, problem, reset } = useAction(putQuota)
+  const [version, setVersion] = useState(quotaVersion)
+  const [sent, setSent] = useState<{ year: number; planned: number; clear: () => void }>()
+  const hasConflict = problem?.code === 'STALE_VERSION' && version !== quotaVersion
+  const formatQuota = ({ year, planned }: Board['ownQuotas'][number]) => `${year}: ${planned}`
+  return (
+    <>
+      <face.Form
+        name={name}
+        onClose={onClose}
+        form={{ year: question('admission.quota.year', 'year'), planned: question('admission.quota.planned', 'number') }}
+        act={t('admission.quota.act')}
+        before={{ year: today().slice(0, 4) }}
+        busy={busy}
+        problem={hasConflict ? null : problem}
+        onSend={({ year, planned }, clear) => {
+          const quota = { year: Number(year), planned: Number(planned) }
+          setSent({ ...quota, clear })
+          void runThen(run({ params: { organisationId }, body: { ...quota, version } }), clear, onClose)
+        }}
+      />
+      {hasConflict && sent !== undefined && (
+        <ConflictTable
+          fields={[
+            { key: 'planned', name: t('admission.quota.planned'), mine: formatQuota(sent), theirs: ownQuotas.map(formatQuota).join('\n') },
+          ]}
+          onKeepMine={() => {
+            setVersion(quotaVersion)
+            reset()
+          }}
+          onTake={() => {
+            sent.clear()
+            onClose()
+          }}
         />
       )}
     </>

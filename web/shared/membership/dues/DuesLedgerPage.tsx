@@ -14,8 +14,10 @@ import { BankStatement } from './BankStatement.tsx'
 import { Reconciliation } from './Reconciliation.tsx'
 import { CollectDuesForm } from './CollectDuesForm.tsx'
 import { EntryActions, LedgerFunds, createEntrySubmitter } from './LedgerFunds.tsx'
-import { DuesField, CollapsibleForm, DuesForm, DuesDownloadButton } from './parts.tsx'
+import { DuesField, CollapsibleForm, DuesForm, DuesDownloadButton, Collapsible } from './parts.tsx'
 import { paidWords, thisMonth, useWhen } from './translations.ts'
+import { EditConflict } from '../../form/EditConflict.tsx'
+import { useFormValues } from '../../questions.ts'
 
 export function DuesLedgerPage({ organisationId }: { organisationId: string }) {
   const { data: book, error, refetch } = useOperation(getBook, { params: { organisationId } })
@@ -77,31 +79,12 @@ function LedgerTabs(ledgerProps: LedgerProps) {
   )
 }
 
-function Clerks({ book: { officers, arranges, day }, organisationId }: LedgerProps) {
+function Clerks(ledgerProps: LedgerProps) {
   const t = useT()
+  const { officers, arranges, day } = ledgerProps.book
   const clerks = officers.filter(({ keeps }) => keeps)
-  const form = {
-    act: t('dues.clerks.act'),
-    send: (field: (name: string) => string) =>
-      call(putClerks, {
-        params: { organisationId },
-        body: { day: Number(field('day')), clerks: officers.map(({ accountId }) => accountId).filter((id) => field(id) !== '') },
-      }),
-    children: (
-      <>
-        <fieldset className="dues-lines">
-          <legend>{t('dues.clerks.who')}</legend>
-          {officers.map(({ accountId, name, keeps, isMe }) => (
-            <label key={accountId} className="dues-line">
-              <input type="checkbox" name={accountId} defaultChecked={clerks.length === 0 ? isMe : keeps} />
-              <span>{name}</span>
-            </label>
-          ))}
-        </fieldset>
-        <DuesField label={t('dues.clerks.day')} name="day" type="digits" value={String(day ?? 5)} />
-      </>
-    ),
-  }
+  // Held in state, so that the open form stays if a colleague appoints the clerks first.
+  const [isFirst, setFirst] = useState(clerks.length === 0)
   return (
     <section className="card">
       <p>
@@ -109,8 +92,52 @@ function Clerks({ book: { officers, arranges, day }, organisationId }: LedgerPro
           ? t('dues.clerks.none')
           : t('dues.clerks.are', { names: clerks.map(({ name }) => name).join(t('dues.and')), day })}
       </p>
-      {arranges && (clerks.length === 0 ? <DuesForm {...form} /> : <CollapsibleForm title={t('dues.clerks.change')} {...form} />)}
+      {arranges &&
+        (isFirst ? (
+          <ClerksForm {...ledgerProps} onDone={() => setFirst(false)} />
+        ) : (
+          <Collapsible title={t('dues.clerks.change')}>{(close) => <ClerksForm {...ledgerProps} onDone={close} />}</Collapsible>
+        ))}
     </section>
+  )
+}
+
+function ClerksForm({ book: { officers, day, clerksVersion }, organisationId, onDone }: LedgerProps & { onDone: () => void }) {
+  const t = useT()
+  const idsOf = (isChosen: (officer: (typeof officers)[number]) => boolean) => officers.filter(isChosen).map(({ accountId }) => accountId)
+  const hasClerks = officers.some(({ keeps }) => keeps)
+  const edit = useFormValues({
+    clerks: idsOf(({ keeps, isMe }) => (hasClerks ? keeps : isMe)),
+    day: String(day ?? 5),
+    version: clerksVersion,
+  })
+  const { value, change } = edit
+  const toggle = (id: string) => change({ clerks: idsOf(({ accountId }) => value.clerks.includes(accountId) !== (accountId === id)) })
+  const formatClerks = (ids: string[]) =>
+    officers.flatMap(({ accountId, name }) => (ids.includes(accountId) ? [name] : [])).join(t('dues.and'))
+  const labels = { clerks: { label: t('dues.clerks.who'), format: formatClerks }, day: t('dues.clerks.day') }
+  return (
+    <DuesForm
+      act={t('dues.clerks.act')}
+      send={() => call(putClerks, { params: { organisationId }, body: { ...value, day: Number(value.day) } })}
+      onDone={onDone}
+      renderError={(problem, message) => (
+        <EditConflict edit={edit} labels={labels} problem={problem}>
+          {message}
+        </EditConflict>
+      )}
+    >
+      <fieldset className="dues-lines">
+        <legend>{t('dues.clerks.who')}</legend>
+        {officers.map(({ accountId, name }) => (
+          <label key={accountId} className="dues-line">
+            <input type="checkbox" checked={value.clerks.includes(accountId)} onChange={() => toggle(accountId)} />
+            <span>{name}</span>
+          </label>
+        ))}
+      </fieldset>
+      <DuesField label={labels.day} type="digits" value={value.day} onChange={(next) => change({ day: next })} />
+    </DuesForm>
   )
 }
 

@@ -7,8 +7,10 @@ import { formatDate } from '../../dates.ts'
 import { useLanguage, useT } from '../../i18n.ts'
 import { LedgerEntries, type Entry } from './Account.tsx'
 import type { Ledger, LedgerProps } from './ledger.ts'
-import { DuesField, CollapsibleForm, DuesForm, DuesDownloadButton } from './parts.tsx'
+import { DuesField, CollapsibleForm, DuesForm, DuesDownloadButton, Collapsible } from './parts.tsx'
 import { yuan } from './translations.ts'
+import { EditConflict } from '../../form/EditConflict.tsx'
+import { useFormValues } from '../../questions.ts'
 
 type FieldReader = (name: string) => string
 
@@ -147,23 +149,36 @@ export function LedgerFunds({ book, organisationId }: LedgerProps) {
   )
 }
 
-function BankAccount({ book: { account }, organisationId }: LedgerProps) {
+function BankAccount(ledgerProps: LedgerProps) {
   const t = useT()
+  const { account } = ledgerProps.book
   return (
-    <CollapsibleForm
-      title={account === null ? t('dues.account.none') : t('dues.account.change', { end: account.number.slice(-4) })}
+    <Collapsible title={account === null ? t('dues.account.none') : t('dues.account.change', { end: account.number.slice(-4) })}>
+      {(close) => <BankAccountForm {...ledgerProps} onDone={close} />}
+    </Collapsible>
+  )
+}
+
+function BankAccountForm({ book: { account, accountVersion }, organisationId, onDone }: LedgerProps & { onDone: () => void }) {
+  const t = useT()
+  const edit = useFormValues({ name: '', bank: '', number: '', ...account, version: accountVersion })
+  const { value, change } = edit
+  const labels = { name: t('dues.account.name'), bank: t('dues.account.bank'), number: t('dues.account.number') }
+  return (
+    <DuesForm
       act={t('dues.write')}
-      send={(field) =>
-        call(putBankAccount, {
-          params: { organisationId },
-          body: { name: field('name'), bank: field('bank'), number: field('number').replaceAll(' ', '') },
-        })
-      }
+      send={() => call(putBankAccount, { params: { organisationId }, body: { ...value, number: value.number.replaceAll(/\s/g, '') } })}
+      onDone={onDone}
+      renderError={(problem, message) => (
+        <EditConflict edit={edit} labels={labels} problem={problem}>
+          {message}
+        </EditConflict>
+      )}
     >
-      <DuesField label={t('dues.account.name')} name="name" value={account?.name ?? ''} />
-      <DuesField label={t('dues.account.bank')} name="bank" value={account?.bank ?? ''} />
-      <DuesField label={t('dues.account.number')} name="number" type="digits" value={account?.number ?? ''} />
-    </CollapsibleForm>
+      <DuesField label={labels.name} value={value.name} onChange={(name) => change({ name })} />
+      <DuesField label={labels.bank} value={value.bank} onChange={(bank) => change({ bank })} />
+      <DuesField label={labels.number} type="digits" value={value.number} onChange={(number) => change({ number })} />
+    </DuesForm>
   )
 }
 

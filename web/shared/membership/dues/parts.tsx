@@ -72,11 +72,13 @@ interface DuesFormProps {
    */
   send: (field: (name: string) => string, id: string) => Promise<unknown>
   onDone?: () => void
+  /** Wraps the error message, to show a conflict with another user's edit in its place. */
+  renderError?: (problem: Problem | null, message: ReactNode) => ReactNode
   children?: ReactNode
 }
 
 /** A form with a submit button labelled `act`. */
-export function DuesForm({ act, ready = true, send, onDone, children }: DuesFormProps) {
+export function DuesForm({ act, ready = true, send, onDone, renderError = (_problem, message) => message, children }: DuesFormProps) {
   const [id, setId] = useState(newId)
   const { run, busy, problem } = useAsyncAction((fields: FormData) => send((name) => (fields.get(name) as string | null)?.trim() ?? '', id))
   const resetForm = () => {
@@ -92,7 +94,7 @@ export function DuesForm({ act, ready = true, send, onDone, children }: DuesForm
       }}
     >
       {children}
-      <DuesErrorMessage problem={problem} />
+      {renderError(problem, <DuesErrorMessage problem={problem} />)}
       <button type="submit" className="button" disabled={busy || !ready}>
         {act}
       </button>
@@ -100,14 +102,28 @@ export function DuesForm({ act, ready = true, send, onDone, children }: DuesForm
   )
 }
 
-/** A collapsed form for rare actions. It renders its fields when opened and closes after a successful submit. */
-export function CollapsibleForm({ title, defaultOpen = false, ...sending }: DuesFormProps & { title: string; defaultOpen?: boolean }) {
+interface CollapsibleProps {
+  title: string
+  defaultOpen?: boolean
+}
+
+/** Mounts its content when opened, so that a form starts from the latest values. */
+export function Collapsible({ title, defaultOpen = false, children }: CollapsibleProps & { children: (close: () => void) => ReactNode }) {
   const [open, setOpen] = useState(defaultOpen)
   return (
     <details open={open} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{title}</summary>
-      {open && <DuesForm {...sending} onDone={() => setOpen(false)} />}
+      {open && children(() => setOpen(false))}
     </details>
+  )
+}
+
+/** A collapsed form for rare actions. It renders its fields when opened and closes after a successful submit. */
+export function CollapsibleForm({ title, defaultOpen = false, ...sending }: DuesFormProps & CollapsibleProps) {
+  return (
+    <Collapsible title={title} defaultOpen={defaultOpen}>
+      {(close) => <DuesForm {...sending} onDone={close} />}
+    </Collapsible>
   )
 }
 

@@ -87,7 +87,7 @@ export function toPlanValues({ id, title, segments, groupId, mode, place, planne
  * Builds the request body, dropping agenda items without a title.
  * @param title used if the user entered none
  */
-function toRequestBody(plan: PlanValues, title: string): Input<typeof putGathering>['body'] {
+function toRequestBody(plan: PlanValues, title: string): Omit<Input<typeof putGathering>['body'], 'version'> {
   const { segments, mode, place, day, from, until, groupId, hostId, agenda, guests } = plan
   return {
     title: plan.title?.trim() || title,

@@ -14,13 +14,22 @@ export type ActionWithReason = 'postpone' | 'cancel' | 'giveBack'
 export function useActionWithReason(gathering: Gathering, action: ActionWithReason) {
   const t = useT()
   const { plannedStart, version, recorderName: recorder, state } = gathering
-  const initial = { day: dayOf(new Date(plannedStart)), from: timeOf(plannedStart), reason: '' }
+  // Only a postponement replaces values that the form holds.
+  const initial = {
+    day: dayOf(new Date(plannedStart)),
+    from: timeOf(plannedStart),
+    reason: '',
+    version: action === 'postpone' ? version : undefined,
+  }
   const answers = useFormValues(initial)
   const { run, ...step } = useGatheringMutation(gathering)
   const { day, from, reason } = answers.value
   const start = momentAt(day, from)
   const send: Record<ActionWithReason, () => Promise<unknown>> = {
-    postpone: () => run(postponeGathering, { body: { reason, plannedStart: start, plannedEnd: shiftedEnd(start, gathering) } }),
+    postpone: () =>
+      run(postponeGathering, {
+        body: { reason, plannedStart: start, plannedEnd: shiftedEnd(start, gathering), version: answers.value.version },
+      }),
     cancel: () => run(cancelGathering, { body: { reason } }),
     giveBack: () => run(giveRecordBack, { body: { reason, version } }),
   }

@@ -6,6 +6,7 @@ import { useT } from '../../../../shared/i18n.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { useToast } from '../../../ui/toast.tsx'
+import { EditConflict } from '../../../../shared/form/EditConflict.tsx'
 
 interface StepReasonFormProps {
   what: ActionWithReason
@@ -30,7 +31,9 @@ export function StepReasonForm({ what, gathering, onDone }: StepReasonFormProps)
     <form onSubmit={(event) => void submit(event).catch(() => {})} aria-label={title}>
       <p>{consequence}</p>
       <Fields {...answers} fields={fields} error={(name) => problem?.of(`body.${name}`)} />
-      <FormError problem={problem} except={['body.']} />
+      <EditConflict edit={answers} labels={fields} problem={problem}>
+        <FormError problem={problem} except={['body.']} />
+      </EditConflict>
       <div className="buttons">
         <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={answers.value.reason.trim() === '' || isSame}>
           {submitLabel}

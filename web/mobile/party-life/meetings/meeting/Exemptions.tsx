@@ -161,7 +161,9 @@ function AddExemptionSheet({ organisationId, known, refused, onClose }: AddExemp
       ready={answers.value.memberId !== ''}
       busy={busy}
       problem={problem ?? refused?.problem ?? null}
-      onSend={() => run({ params: { organisationId, exemptionId }, body: { ...answers.value, year: Number(thisYear()) } })}
+      onSend={() =>
+        run({ params: { organisationId, exemptionId }, body: { ...answers.value, year: Number(thisYear()), version: undefined } })
+      }
       onClose={onClose}
     />
   )
