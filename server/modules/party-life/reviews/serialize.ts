@@ -33,11 +33,13 @@ export async function getReviewDetail(ctx: Context, store: BallotStore, branch: 
   ])
   const { excellent, met, most, sentence, ruleId } = quotaOf(review, people)
   const { county: _county, path: _path, gatheringId, preparation, people: _people, ...rest } = review
+  const gathering = gatherings.get(gatheringId ?? '')
   ctx.audit({ operation: 'reviews.getReview', county: branch.county, subjectId: branch.id, rows: people.length })
   return {
     ...rest,
     organisationName: branch.name,
-    gathering: gatherings.get(gatheringId ?? '') ?? null,
+    gathering:
+      gathering === undefined ? null : { id: gathering.id, title: gathering.title, heldOn: gathering.heldOn, kinds: gathering.kinds },
     preparation: stepsOf({ on: `${year}-01-01`, at: branch.county }).map((step) => ({
       step,
       doneOn: preparation[step]?.doneOn ?? null,

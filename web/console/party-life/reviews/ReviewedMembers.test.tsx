@@ -29,10 +29,10 @@ test('votes that a colleague has entered for another member are shown and kept',
   const rows = [{ memberId: theirs?.memberId ?? '', paper: { ...noVotes(), QUALIFIED: 3 }, masses: noVotes() }]
   await secretary.call(putTallies, { params, body: { massVoters, rows } })
   await refetch()
-  await press('保存票数')
+  await press(/保存票数/)
   await expect.poll(() => textsOf('.conflict tbody tr')).toEqual([`${theirs?.name} 互评纸质票未修改0 · 3 · 0 · 0`])
   await press('合并，继续编辑')
-  await press('保存票数')
+  await press(/保存票数/)
 
   const paperOf = async (id?: string) => (await secretary.call(getReview, { params })).people.find(({ memberId }) => memberId === id)?.paper
   await expect.poll(() => paperOf(mine?.memberId)).toMatchObject({ EXCELLENT: 2 })
