@@ -302,7 +302,8 @@ export const putPlacement = operation({
   summary: { zh: '设置头条或置顶', en: 'Make an article the lead, or pin it' },
   access: editing,
   params: draftParams,
-  body: z.strictObject({ isPinned: z.boolean(), isLead: z.boolean() }),
+  /** An omitted flag stays as it is. */
+  body: z.strictObject({ isPinned: z.boolean(), isLead: z.boolean() }).partial(),
   returns: Done,
   fails: ['NOT_FOUND'],
 })

@@ -96,7 +96,7 @@ describe('concurrent edits', () => {
 
   const township = demoId('committee', '532530102000')
 
-  /** Edits a record's title while `change` saves its second version, and then keeps the user's. @returns the conflict's rows */
+  /** Edits a record's title while `change` saves its second version, and then merges both. @returns the conflict's rows */
   async function editConcurrently(path: string, change: () => Promise<{ version: number }>) {
     await render(`/console/o/${township}/${path}`, '周丽萍')
     await press('修改')
@@ -107,8 +107,8 @@ describe('concurrent edits', () => {
     const save = () => fireEvent.keyDown(form, { key: 's', ctrlKey: true })
     save()
     const rows = (await within(form).findAllByRole('row')).map(({ textContent }) => textContent)
-    await press('保留我的版本')
-    await expect.poll(() => form.textContent).not.toContain('保留我的版本')
+    await press('合并，继续编辑')
+    await expect.poll(() => form.textContent).not.toContain('已被他人修改')
     save()
     await expect.poll(() => form.isConnected).toBe(false)
     return rows

@@ -66,7 +66,8 @@ export async function putPlacement(
     )
   if (isLead) await ctx.query(sql`update news.placement set is_lead = false where ${others} and is_lead`)
   await ctx.query(sql`
-    update news.placement set is_pinned = ${isPinned}, is_lead = ${isLead} where organisation_id = ${node.id} and item_id = ${articleId}`)
+    update news.placement set is_pinned = coalesce(${isPinned ?? null}, is_pinned), is_lead = coalesce(${isLead ?? null}, is_lead)
+    where organisation_id = ${node.id} and item_id = ${articleId}`)
   ctx.happened('news.placement.changed', node, articleId)
 }
 

@@ -56,7 +56,7 @@ export function UnitResult({ assessment: { scheme, state, organisationId }, sess
             )}
             {state === 'BEGUN' &&
               manualIndicators.map((each) => <FindingForm key={each.code} params={params} indicator={each} result={result} />)}
-            {draft !== null && <FeedbackForm key={seen} params={params} feedback={draft} seen={seen} />}
+            {draft !== null && <FeedbackForm params={params} feedback={draft} seen={seen} />}
             {draft === null && feedback !== undefined && <WrittenFeedback feedback={feedback} />}
             <Appeals result={result} />
             {feedback && (
@@ -138,7 +138,7 @@ function FindingForm({ params, indicator, result }: { params: Params; indicator:
 function FeedbackForm({ params, feedback: { lines, strengths, help }, seen }: { params: Params; feedback: ResultVersion; seen: number }) {
   const t = useT()
   const proposed = lines.filter((line) => line.toMend).map(({ code }) => code)
-  const draft = useDraft(`telling.${params.sessionId}.${seen}`, { strengths, help, toMend: proposed })
+  const draft = useDraft(`telling.${params.sessionId}`, { strengths, help, toMend: proposed, version: seen })
   const action = useAction(tellResult)
   const short = lines.filter(({ isShort, kind }) => isShort && kind !== 'BONUS')
   const textsFor = (codes: string[]) => draftFeedbackText(lines.map((line) => ({ ...line, toMend: codes.includes(line.code) })))
@@ -159,7 +159,13 @@ function FeedbackForm({ params, feedback: { lines, strengths, help }, seen }: { 
       action={action}
       submitLabel={t('results.tell')}
       sure={t('results.tellMeans')}
-      onSend={(written) => action.run({ params, body: { seen, ...written } })}
+      conflictLabels={{
+        toMend: {
+          label: t('results.mending'),
+          format: (codes) => lines.flatMap(({ code, name }) => (codes.includes(code) ? [t(schemeText(name))] : [])).join('\n'),
+        },
+      }}
+      onSend={({ version, ...written }) => action.run({ params, body: { ...written, seen: version } })}
     >
       {short.length > 0 && (
         <fieldset>

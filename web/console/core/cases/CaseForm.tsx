@@ -8,10 +8,12 @@ import { revealPendingUpload } from '../../../shared/form/pendingUpload.ts'
 import { dropRemovedOptions } from '../../../shared/form/removedOptions.ts'
 import { scrollToError } from '../../../shared/focus.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
-import { type Draft, useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useSaveKey } from '../../ui/field/keyboard.ts'
 import { ProcedureField } from './ProcedureField.tsx'
+import { formatCaseAnswer } from '../../../shared/core/cases/caseAnswers.ts'
+import type { Edit } from '../../../shared/questions.ts'
 
 interface CaseFormProps {
   /** Procedure code. Needed for questions that select an existing record. */
@@ -28,8 +30,10 @@ interface CaseFormProps {
   organisationId?: string | undefined
   /** Initial answers, such as earlier answers that the user is correcting. */
   before?: Answers
-  /** Replaces `name` and `before` for a stored record with a version, so that a conflict with another user's edit is shown and merged. */
-  edit?: { draft: Draft<Answers>; labels: ConflictLabels<Answers> }
+  /** Replaces `name` and `before` for a stored record. It holds the record's `version`, so that a colleague's edit is shown and merged. */
+  edit?: Edit<Answers>
+  /** Words the values that `children` and `last` edit, in such a conflict. */
+  conflictLabels?: ConflictLabels<Answers>
   children?: ReactNode
   /** Rendered after the questions. */
   last?: ReactNode
@@ -47,13 +51,14 @@ export function CaseForm({
   organisationId,
   before = {},
   edit,
+  conflictLabels,
   children,
   last,
 }: CaseFormProps) {
   const t = useT()
   const localize = useLocalize()
   const ownDraft = useDraft<Answers>(`case.${name ?? 'new'}`, before, name === null ? Object.keys(form) : [])
-  const draft = edit?.draft ?? ownDraft
+  const draft = edit ?? ownDraft
   const answers = dropRemovedOptions(form, draft.value)
   const [submitted, setSubmitted] = useState(false)
   const formRef = useRef<HTMLFormElement>(null)
@@ -62,6 +67,15 @@ export function CaseForm({
   useSaveKey(formRef, () => busy || formRef.current?.requestSubmit())
   const questions = getVisibleFields(form, answers)
   const faults = new Map(questions.map(([key, field]) => [key, validateAnswer(key, field, answers)]))
+  const labels = Object.fromEntries(
+    Object.entries(form).map(([key, field]) => [
+      key,
+      {
+        label: localize(field.short ?? field.words),
+        format: (answer: unknown) => ((answer ?? '') === '' ? '' : formatCaseAnswer(field, answer, localize)),
+      },
+    ]),
+  )
   function submit(event: FormEvent) {
     event.preventDefault()
     if (revealPendingUpload(event.currentTarget)) return
@@ -69,7 +83,7 @@ export function CaseForm({
     // Stop if a typed name matches no person.
     if (formRef.current?.querySelector<HTMLInputElement>('[role=combobox]:invalid')?.reportValidity() === false) return
     if ([...faults.values()].every((fault) => fault === undefined)) {
-      onSend(pickVisibleAnswers(form, answers), draft.clear)
+      onSend(pickVisibleAnswers(form, answers), ownDraft.clear)
     } else scrollToError()
   }
   return (
@@ -91,7 +105,7 @@ export function CaseForm({
         )
       })}
       {last}
-      <EditConflict edit={draft} labels={edit?.labels ?? {}} problem={edit && problem}>
+      <EditConflict edit={draft} labels={{ ...labels, ...conflictLabels }} problem={edit && problem}>
         <FormError problem={problem} except={['body.answers']} />
       </EditConflict>
       <div className="buttons">

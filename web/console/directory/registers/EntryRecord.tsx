@@ -3,7 +3,7 @@ import { Button } from 'antd'
 import { Suspense, useState } from 'react'
 import { getEntry, putEntry } from '#contract/directory/registers'
 import type { Answers } from '#procedures'
-import { formatCaseAnswer, formatCaseAnswers } from '../../../shared/core/cases/caseAnswers.ts'
+import { formatCaseAnswers } from '../../../shared/core/cases/caseAnswers.ts'
 import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
@@ -115,7 +115,6 @@ export function EntryForm({ organisationId, register, entryId, before, onDone }:
   const t = useT()
   const toast = useToast()
   const saving = useAction(putEntry)
-  const localize = useLocalize()
   const form = fieldsOf(register)
   // No register has a question named `entryUntil` or `version`.
   const draft = useDraft<Answers>(`entry.${register.code}.${entryId}`, {
@@ -124,16 +123,7 @@ export function EntryForm({ organisationId, register, entryId, before, onDone }:
     version: before?.version,
   })
   const { entryUntil: until, version } = draft.value as { entryUntil: string | null; version: number | undefined }
-  const labels = Object.fromEntries(
-    Object.entries(form).map(([key, field]) => [
-      key,
-      {
-        label: localize(field.short ?? field.words),
-        format: (answer: Answers[string]) => (answer === undefined ? '' : formatCaseAnswer(field, answer, localize)),
-      },
-    ]),
-  )
-  async function save(answers: Answers, clear: () => void) {
+  async function save(answers: Answers) {
     const body = { answers, until, version }
     try {
       await saving.run({ params: { organisationId, register: register.code, entryId }, body })
@@ -141,7 +131,7 @@ export function EntryForm({ organisationId, register, entryId, before, onDone }:
       // The form shows the error next to its field.
       return
     }
-    clear()
+    draft.clear()
     toast(t('console.registers.saved'))
     onDone()
   }
@@ -150,11 +140,12 @@ export function EntryForm({ organisationId, register, entryId, before, onDone }:
       form={form}
       organisationId={organisationId}
       name={null}
-      edit={{ draft, labels: { ...labels, entryUntil: t('console.registers.until') } }}
+      edit={draft}
+      conflictLabels={{ entryUntil: t('console.registers.until') }}
       act={t('console.save')}
       busy={saving.busy}
       problem={saving.problem}
-      onSend={(answers, clear) => void save(answers, clear)}
+      onSend={(answers) => void save(answers)}
       {...(before === undefined ? {} : { onClose: onDone })}
       last={
         before !== undefined && (

@@ -70,7 +70,7 @@ function PlacementPane({ params, row }: { params: Params; row: Row }) {
   const [placing, removing] = [useAction(putPlacement), useAction(deletePlacement)]
   const superiors = useOperation(listOwnChannels, { params: { organisationId: params.organisationId } }).data?.superiors ?? []
   const { isLead, isPinned, isOwn, isPublic } = row
-  const place = (change: Partial<Row>) => void placing.run({ params, body: { isLead, isPinned, ...change } }).catch(() => {})
+  const place = (body: Partial<Pick<Row, 'isLead' | 'isPinned'>>) => void placing.run({ params, body }).catch(() => {})
   const close = () => setForm(undefined)
   const forms = isOwn
     ? ([...(isPublic && superiors.length > 0 ? ['offer' as const] : []), 'correct', 'recall'] as const)

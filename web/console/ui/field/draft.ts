@@ -123,6 +123,8 @@ export function useDraft<Value extends object>(name: string, saved: Value, secre
     },
     clear(sent) {
       if (sent === undefined || sent === (latest.current ?? saved)) update(null)
+      // Otherwise the user's own save would be shown as a colleague's change.
+      else updateBase(sent)
     },
   }
 }

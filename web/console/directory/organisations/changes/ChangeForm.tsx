@@ -20,6 +20,7 @@ import { blankDocument, type ChangeKind, buildChangeDocument, targetsSubordinate
 import { KindFields } from './KindFields.tsx'
 import { PreviewPart } from './PreviewPart.tsx'
 import { ApplyChangeButton } from './ApplyChangeButton.tsx'
+import { hasTermConflict, TermConflict } from './TermConflict.tsx'
 
 const debounceMilliseconds = 300
 
@@ -57,7 +58,7 @@ export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone,
   const putting = useAction(putChange)
   const problem = putting.problem ?? (body === null ? null : previewing.error)
   const errorOf = (name: string) => problem?.of(`body.${name}`)
-  const ready = subject === undefined ? null : buildChangeDocument(values, subject)
+  const ready = subject === undefined || hasTermConflict(values, organisation) ? null : buildChangeDocument(values, subject)
 
   async function put() {
     if (ready === null || subject === undefined || first.current?.form?.reportValidity() === false) return
@@ -89,6 +90,7 @@ export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone,
   return (
     <form className="columns uneven" noValidate onSubmit={(event) => event.preventDefault()}>
       <div className="stack">
+        <TermConflict values={values} organisation={organisation} onChange={draft.change} />
         <fieldset>
           <legend>{t('console.change.paper')}</legend>
           <Field

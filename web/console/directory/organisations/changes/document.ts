@@ -36,6 +36,8 @@ export interface ChangeFormValues {
   reason: string
   until: string | null
   term: z.output<typeof Term>
+  /** The stored term when the form was opened. Absent in drafts of earlier versions. */
+  termBefore?: z.output<typeof Term> | null
 }
 
 /**
@@ -64,6 +66,7 @@ export function blankDocument(organisation: Organisation, today: string, kind: C
     ruleId: organisation.findings.find((finding) => !finding.excepted)?.ruleId ?? '',
     reason: '',
     until: null,
+    termBefore: organisation.term,
     term: organisation.term ?? { seq: 1, startOn: today, nominalEndOn: '', extendedTo: null, seats: [] },
   }
 }
