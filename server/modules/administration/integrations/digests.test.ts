@@ -282,9 +282,9 @@ test('a banned WeChat template has its own explanation and gives the administrat
 })
 
 test('a fallback limit based on an outdated version is refused', async () => {
-  const admin = await signInAdmin()
+  const person = await signInAdmin()
   await expectNoLostUpdate({
-    readVersion: async () => (await admin.call(contract.getSmsFallback, { params })).version,
-    save: (which, version) => admin.ask(contract.putSmsFallback, { params, body: { dailyLimit: 70 + which, version } }),
+    readVersion: async () => (await person.call(contract.getSmsFallback, { params })).version,
+    save: (which, version) => person.ask(contract.putSmsFallback, { params, body: { dailyLimit: 70 + which, version } }),
   })
 })

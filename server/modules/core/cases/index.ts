@@ -85,7 +85,8 @@ export {
   resolveOffices,
   type CaseDetail,
 } from './caseDetail.ts'
-export { describeDeath, isForDeceasedSql } from './workflow/deaths.ts'
+export { describeDeath } from './deathWarnings.ts'
+export { isForDeceasedSql } from './workflow/deaths.ts'
 export { handOverCase } from './workflow/mergers.ts'
 export { listRemainingSteps } from './workflow/remainingSteps.ts'
 

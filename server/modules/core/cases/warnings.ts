@@ -5,7 +5,7 @@ import { getChosenRecords } from '#procedures'
 import { bookings, listBookingWarnings } from './bookings.ts'
 import { type CaseDetail, getProcedureDefinition, readCaseDetail } from './caseDetail.ts'
 import { findStepHooks } from './workflow/stepHooks.ts'
-import { listDeathWarnings } from './workflow/deaths.ts'
+import { listDeathWarnings } from './deathWarnings.ts'
 
 /** A comment or objection is still answered after the case that it is about was cancelled, but the office must know. */
 async function listCancelledCaseWarnings(ctx: Context, { defined: { forms, opens }, life }: CaseDetail): Promise<LocalizedText[]> {

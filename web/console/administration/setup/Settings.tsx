@@ -27,7 +27,7 @@ function useSaving() {
     setOutcome(undefined)
     run(change).then(() => {
       onSaved?.()
-      setOutcome('saved')
+      return setOutcome('saved')
     }, setOutcome)
   }
   const message =

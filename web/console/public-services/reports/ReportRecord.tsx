@@ -179,7 +179,7 @@ function PublishForm({ params, report: { row, story, centre } }: PartProps) {
     void publishing.run({ params, body: { ...body, version } }).then(
       () => {
         draft.clear()
-        toast(t('reports.public.saved'))
+        return toast(t('reports.public.saved'))
       },
       () => {},
     )

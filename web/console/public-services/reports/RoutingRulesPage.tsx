@@ -154,7 +154,7 @@ const kindName = (code: string) =>
 function useConflictLabels(): ConflictLabels<ReportRoutingRules> {
   const t = useT()
   const formatRoute = ({ category, unit }: ReportRoute, n: number) =>
-    `${n + 1}. ${category === '' ? t('reports.anyCategory') : kindName(category)} → ${t(handlingUnits[unit as HandlingUnit])}`
+    `${n + 1}. ${category === '' ? t('reports.anyCategory') : kindName(category)} → ${t(handlingUnits[unit])}`
   const formatTerm = ({ code, time, timeIn, opens, closes, ended }: CategorySettings) =>
     [reportCategoryName(code), `${time} ${t(timeUnits[timeIn])}`, opens, closes, ended && t('reports.book.ended')]
       .filter(Boolean)
