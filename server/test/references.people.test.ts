@@ -59,7 +59,7 @@ async function addMember(name: string) {
 
 async function settle(): Promise<void> {
   await testApp.catchUp()
-  await runQueuedJobs(testApp.app, 'persons.applyDeath')
+  for (const module of ['persons', 'cases', 'certificates']) await runQueuedJobs(testApp.app, `${module}.applyDeath`)
   await testApp.catchUp()
 }
 

@@ -90,7 +90,7 @@ export const platformTables: TableDefinition[] = [
     open: 'read to determine the scope',
     references: {
       node_id: nodeHandledBy('the module that ends a node also ends its posts'),
-      account_id: personHandledBy('ends with the membership or the account'),
+      account_id: personHandledBy('the module that ends its subject or account also ends it'),
       granted_by: personHistory,
     },
   },

@@ -1,29 +1,25 @@
-/** What a column does when the person whom it points at leaves a branch, dies or is erased. CONTRIBUTING.md shows how to declare one. */
+/** What a column does when the person whom it points at leaves a node, dies or is erased. CONTRIBUTING.md shows how to declare one. */
 import type { Permission } from '#contract/roles'
 import type { Context } from '../db/context.ts'
 import type { RawBuilder } from '../db/database.ts'
-import type { Services } from '../module.ts'
 import type { Task } from '../operations/tasks.ts'
 
-/** Members whose records have changed. Not all of them have left. */
+/** Subjects whose records have changed. Not all of them have left. */
 export interface Departures {
-  memberIds: readonly string[]
-  /**
-   * SQL: a subquery with a row for each branch that one of them has left, for any reason: `county`, `organisation_id`, `member_id` and
-   * `left_on`, which is null if they have returned.
-   */
+  subjectIds: readonly string[]
+  /** SQL: a subquery with a row for each node that one of them has left. `selectDepartures` describes its columns. */
   rows: RawBuilder<unknown>
 }
 
 export interface Death {
-  /** The ids of the person's member records, person records and accounts. */
+  /** The person's ids as a subject, as a person record and as an account. */
   ids: readonly string[]
   identityHash: Buffer
   /** The day on which the platform learnt of it, Asia/Shanghai. */
   recordedOn: string
 }
 
-/** Updates the open records of members who have left. It must be idempotent. */
+/** Updates the open records of subjects who have left. It must be idempotent. */
 export interface DepartureRule {
   on: 'left'
   policy: 'end'
@@ -56,7 +52,7 @@ export type DeathRule =
   /** @param isAffected SQL condition on row `t`. A death can be applied twice, so `run` must be idempotent. */
   | (DeathRuleBase & {
       policy: 'end'
-      run: (ctx: Context, services: Services, isAffected: RawBuilder<boolean>, death: Death) => Promise<unknown>
+      run: (ctx: Context, isAffected: RawBuilder<boolean>, death: Death) => Promise<unknown>
     })
 
 /** Deletes the rows when the person has their table's data erased. The table's rule in the privacy module says with which request. */
@@ -68,14 +64,14 @@ export interface ErasureRule {
 export type PersonRule = DepartureRule | DeathRule | ErasureRule
 
 export interface PersonReference {
-  /** `person` is the id of a member, a person record or an account. `identity` is the keyed hash of an identity number. */
+  /** `person` is the id of a subject, a person record or an account. `identity` is the keyed hash of an identity number. */
   to: 'person' | 'identity'
   rules: readonly PersonRule[]
   /** Why it needs no rule. */
   reason?: string
 }
 
-/** The id of a member, person record or account, with what happens to the row. */
+/** The id of a subject, person record or account, with what happens to the row. */
 export const personReference = (...rules: PersonRule[]): PersonReference => ({ to: 'person', rules })
 /** The hash of an identity number, with what happens to the row when its holder dies. */
 export const identityReference = (...rules: DeathRule[]): PersonReference => ({ to: 'identity', rules })

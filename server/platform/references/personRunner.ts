@@ -1,7 +1,6 @@
 /** Applies the declared references of all modules to a departure or a death, and lists what an erasure deletes. */
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
-import type { Services } from '../module.ts'
 import type { Death, DeathRule, Departures, PersonReference, PersonRule } from './personDeclarations.ts'
 import { listReferences } from './runner.ts'
 
@@ -37,13 +36,13 @@ export function isAffectedByDeathSql({ column, to, rule }: PersonColumnRule<Deat
 }
 
 /** Applies the `end` rules for a death. It needs the role of jobs. The persons module turns the `ask` rules into tasks. */
-export async function endRecordsOfDeceased(ctx: Context, services: Services, death: Death): Promise<void> {
+export async function endRecordsOfDeceased(ctx: Context, death: Death): Promise<void> {
   for (const target of listPersonRules(ctx, 'died')) {
     const { table, rule } = target
     if (rule.policy !== 'end') continue
     const isAffected = isAffectedByDeathSql(target, death)
     await ('run' in rule
-      ? rule.run(ctx, services, isAffected, death)
+      ? rule.run(ctx, isAffected, death)
       : ctx.query(sql`update ${sql.table(table)} t set ${rule.set} where ${isAffected}`))
   }
 }

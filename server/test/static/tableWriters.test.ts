@@ -30,6 +30,7 @@ const foreignWriters: Writers = {
     'administration/setup/initialise.ts': 'sets up the first administrators',
     'directory/members/applicants.ts': 'links an account to its member record',
     'directory/members/transfer.ts': 'unlinks a member who leaves',
+    'directory/persons/deaths.ts': 'withdraws a death that was recorded by mistake',
     'directory/persons/person.ts': 'links an account to its person record',
     'portal/identity/batches/grant.ts': 'creates accounts in bulk',
     'portal/identity/batches/withdraw.ts': 'undoes a batch',

@@ -23,6 +23,7 @@ import { caseStaffing } from './workflow/staffing.ts'
 import { tables } from './tables.ts'
 import { listCaseTasks } from './tasks.ts'
 import { caseNotificationsProjection } from './notifications.ts'
+import { applyDeathJob } from './workflow/deaths.ts'
 
 export * from './demo/history/index.ts'
 export { decidedAboveError, createFollowUpCase, createCaseWithHistory, type PastStep } from './open.ts'
@@ -86,7 +87,7 @@ export {
   type CaseDetail,
 } from './caseDetail.ts'
 export { describeDeath } from './deathWarnings.ts'
-export { isForDeceasedSql } from './workflow/deaths.ts'
+export { addJobsAfterDeath, isForDeceasedSql } from './workflow/deaths.ts'
 export { handOverCase } from './workflow/mergers.ts'
 export { listRemainingSteps } from './workflow/remainingSteps.ts'
 
@@ -115,6 +116,7 @@ export const cases: Module = {
     triggeredStepJob(services),
     findDeparturesJob,
     applyDepartureJob(services),
+    applyDeathJob(services),
     endedEntryJob(services),
     migrateLegacyCaseJob(services),
     packClosedCasesJob(services),

@@ -8,7 +8,7 @@ export const departuresProjection: Projection = {
   listens: ['members.member.changed', 'members.member.transferred', 'members.member.removed'],
   // The rules lock rows that requests write.
   batchSize: 500,
-  apply: (ctx, events) => applyDepartures(ctx, { memberIds: events.map(({ subjectId }) => subjectId), rows: selectDepartures(events) }),
+  apply: (ctx, events) => applyDepartures(ctx, { subjectIds: events.map(({ subjectId }) => subjectId), rows: selectDepartures(events) }),
   // Nothing to reset: departures are read from the current affiliations.
   async reset() {},
 }

@@ -1,7 +1,10 @@
 /** Reads which branches a member has left. */
 import { type Event, type RawBuilder, sql } from '#platform'
 
-/** SQL: `Departures.rows` for the members of these events. */
+/**
+ * SQL: a row for each branch that a member of these events has left, for any reason: `county`, `organisation_id`, `member_id` and `left_on`,
+ * which is null if they have returned.
+ */
 export function selectDepartures(events: readonly Event[]): RawBuilder<unknown> {
   const counties = events.map(({ county, data }) => data.fromCounty ?? county)
   const ids = events.map(({ subjectId }) => subjectId)

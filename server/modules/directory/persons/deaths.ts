@@ -7,7 +7,6 @@ import {
   endRecordsOfDeceased,
   type Job,
   type RawBuilder,
-  type Services,
   sql,
   forEachItem,
 } from '#platform'
@@ -68,16 +67,16 @@ async function lockDeath(ctx: Context, id: string): Promise<Death | undefined> {
 }
 
 /** Applies one death in one transaction. */
-export const applyDeathJob = (services: Services): Job => ({
+export const applyDeathJob: Job = {
   name: 'persons.applyDeath',
   async work(ctx, payload) {
     const id = String(payload['id'])
     const death = await lockDeath(ctx, id)
     if (death === undefined) return
-    await endRecordsOfDeceased(ctx, services, death)
+    await endRecordsOfDeceased(ctx, death)
     await putFollowUps(ctx, id, death)
   },
-})
+}
 
 /** Each night, gives the tasks to the offices that handle their records now, and drops those that are done. */
 export const refreshFollowUpsJob: Job = {

@@ -19,7 +19,7 @@ export { memberIdsHook, recordDeaths, selectDeathIds, withdrawDeaths } from './d
 export const persons: Module = {
   name: 'persons',
   tables,
-  jobs: (services) => [applyDeathJob(services), refreshFollowUpsJob],
+  jobs: () => [applyDeathJob, refreshFollowUpsJob],
   tasks: listFollowUpTasks,
 }
 export * from './deprecated.ts'

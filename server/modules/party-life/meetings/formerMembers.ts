@@ -15,7 +15,7 @@ const findVoteViolation = ({ resolutions }: StoredGathering, roster: Roster) =>
 
 /**
  * Stops counting former members at gatherings held after the day they left. On that day itself they may still have attended.
- * @param departures see `Departures.rows`
+ * @param departures the subquery of `selectDepartures`
  */
 export async function excludeFormerMembers(ctx: Context, departures: RawBuilder<unknown>): Promise<void> {
   const affected = await ctx.query(sql<{ id: string; organisationId: string; memberId: string }>`

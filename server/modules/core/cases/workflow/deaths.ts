@@ -1,5 +1,16 @@
 /** What happens to the open cases of a person who has died: a step marked `onDeath` ends them, and otherwise their office decides. */
-import { type Context, type Death, notify, type PersonReference, personReference, type RawBuilder, type Services, sql } from '#platform'
+import {
+  type Context,
+  type Death,
+  notify,
+  type PersonReference,
+  personReference,
+  type RawBuilder,
+  type Services,
+  sql,
+  addJob,
+  type Job,
+} from '#platform'
 import { list, getCaseState } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { type CaseDetail, readCaseDetail } from '../caseDetail.ts'
@@ -48,19 +59,32 @@ async function endCase(ctx: Context, services: Services, detail: CaseDetail): Pr
   )
 }
 
-/** A case that was opened after the death was recorded is not ended: its office has seen the warning. */
+export const applyDeathJob = (services: Services): Job => ({
+  name: 'cases.applyDeath',
+  async work(ctx, payload) {
+    const { county, id } = payload as { county: string; id: string }
+    await endCase(ctx, services, await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true))
+  },
+})
+
+/**
+ * Adds a job for each of a dead person's cases. One that was opened after the death was recorded gets none: its office has seen the warning.
+ * @param isAffected SQL condition on case `t`
+ */
+export async function addJobsAfterDeath(ctx: Context, job: string, isAffected: RawBuilder<boolean>, { recordedOn }: Death): Promise<void> {
+  const cases = await ctx.query(
+    sql<{ county: string; id: string }>`select county, id from cases.case t where ${isAffected} and opened_on <= ${recordedOn}`,
+  )
+  for (const key of cases) await addJob(ctx, job, key)
+}
+
 export const applicantReference: PersonReference = personReference(
   {
     on: 'died',
     policy: 'end',
     pointsAt: isForDeceasedSql,
     isLive: sql`t.closed_on is null and t.procedure = any(${endingCodes}::text[])`,
-    async run(ctx, services, isAffected, { recordedOn }) {
-      const cases = await ctx.query(sql<{ county: string; id: string }>`
-        select county, id from cases.case t where ${isAffected} and opened_on <= ${recordedOn} order by 1, 2`)
-      for (const { county, id } of cases)
-        await endCase(ctx, services, await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true))
-    },
+    run: (ctx, isAffected, death) => addJobsAfterDeath(ctx, 'cases.applyDeath', isAffected, death),
   },
   {
     on: 'died',

@@ -54,7 +54,7 @@ async function queueDepartures(ctx: Context, filter: RawBuilder<unknown>): Promi
 export const namedMemberReference: PersonReference = personReference({
   on: 'left',
   policy: 'end',
-  run: (ctx, { memberIds }) => queueDepartures(ctx, sql`c.member_id = any(${memberIds}::uuid[])`),
+  run: (ctx, { subjectIds }) => queueDepartures(ctx, sql`c.member_id = any(${subjectIds}::uuid[])`),
 })
 
 /** Nightly job for the cases that no event reports, such as work that is sent back to a member who has left since. */
