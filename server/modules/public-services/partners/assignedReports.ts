@@ -6,7 +6,10 @@ import {
   readCaseDetail,
   assertStepAllowed,
   assertValidAnswers,
+  hideEntriesAfterRemoval,
+  listOfficeTurns,
   type CaseDetail,
+  type CaseReader,
 } from '#modules/core/cases'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
@@ -23,7 +26,7 @@ export async function withAssignedReport<T>(
   keys: Keys,
   caseId: string,
   action: 'read' | 'move',
-  work: (caseCtx: Context, detail: CaseDetail, partner: Partner) => Promise<T>,
+  work: (caseCtx: Context, detail: CaseDetail, partner: Partner, reader: CaseReader) => Promise<T>,
 ): Promise<T> {
   const partner = await authenticateDepartment(ctx)
   return ctx.as({ ...onBehalfOf({ id: partner.id, name: `对接系统：${partner.name}` }), record: caseId }, async (caseCtx) => {
@@ -36,7 +39,10 @@ export async function withAssignedReport<T>(
       subjectId: caseId,
       rows: 1,
     })
-    return work(caseCtx, redactForReader(detail, { sides: sidesOf(partner, detail) }), partner)
+    const party = { own: false, sides: sidesOf(partner, detail) }
+    const turns = await listOfficeTurns(caseCtx, caseId, partner.agencyId)
+    const { whole, reader } = hideEntriesAfterRemoval(redactForReader(detail, party), party, turns)
+    return work(caseCtx, whole, partner, reader)
   })
 }
 
@@ -52,12 +58,11 @@ export async function serializeAssignedReport(
   ctx: Context,
   keys: Keys,
   detail: CaseDetail,
-  partner: Partner,
+  reader: CaseReader,
 ): Promise<ReturnsOf<typeof contract.getGiven>> {
   const { id, number, category, areaCode, spot, state } = await getReportRow(ctx, detail)
-  const sides = sidesOf(partner, detail)
-  const view = await serializeCase(ctx, detail, { own: false, sides })
-  const story = await withMergedText(ctx, keys, { caseId: id, sides }, buildReportTimeline(detail, view, ctx.now))
+  const view = await serializeCase(ctx, detail, reader)
+  const story = await withMergedText(ctx, keys, { caseId: id, sides: reader.sides }, buildReportTimeline(detail, view, ctx.now))
   const next = { dueAt: dueAt(detail)?.toISOString() ?? null, entries: detail.rows.length, steps: view.steps.map(({ step }) => step) }
   return { id, number, category, areaCode, spot, state, ...next, ...story }
 }

@@ -406,6 +406,9 @@ test('a hotline order passes through two department systems, and the caller conf
   ]
   for (const asked of steps.map((body) => ({ ...by(cleaners), body })))
     for (const twice of [asked, asked]) await anonymous.call(contract.moveGiven, twice)
+  const returned = await anonymous.call(contract.getGiven, by(builders))
+  expect([returned.after, returned.line.length], 'the unit that returned it sees nothing later').toEqual([[], 4])
+  await anonymous.refusal(contract.getGivenFile, { ...by(builders), params: { caseId, fileId: after } })
   await deliver(hotline)
   expect(hotline.events(number)).toHaveLength(3)
   expect(await anonymous.call(contract.getOrder, orderRequest('A-1'))).toMatchObject({

@@ -24,8 +24,8 @@ export const routes = (services: Services): RouteHandler[] => [
   ),
   handle(contract.listGiven, (ctx, { query }) => listAssignedReports(ctx, query)),
   handle(contract.getGiven, (ctx, { params }) =>
-    withAssignedReport(ctx, services, params.caseId, 'read', (caseCtx, detail, partner) =>
-      serializeAssignedReport(caseCtx, services, detail, partner),
+    withAssignedReport(ctx, services, params.caseId, 'read', (caseCtx, detail, _partner, reader) =>
+      serializeAssignedReport(caseCtx, services, detail, reader),
     ),
   ),
   handle(contract.getGivenFile, (ctx, { params: { caseId, fileId }, answer }) =>

@@ -1,6 +1,6 @@
 /** Loads a case for an office with access checks, and validates a user's step before applying it. */
 import { isDeepStrictEqual } from 'node:util'
-import { findPlaces, isStaffed, withPredecessorIds } from '#modules/directory/agencies'
+import { findPlaces } from '#modules/directory/agencies'
 import type { takeStep } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, hashOf, uuidFromHash, type Node, type Services, sql } from '#platform'
@@ -14,7 +14,7 @@ import { assertOncePerYear, assertMembersOnRoster } from '../openingChecks.ts'
 import { assertValidChoicesAndFiles } from '../publicCases.ts'
 import { officeReader, fileSubjectId, isExcludedFromCase, mayReadProcedure, answersMentionName, type CaseReader } from './parties.ts'
 import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
-import { countEntriesUntilRemoval, withoutLaterAnswers } from './removedParties.ts'
+import { hideEntriesAfterRemoval, listOfficeTurns } from './removedParties.ts'
 
 type Keys = Pick<Services, 'secrets'>
 type Step = BodyOf<typeof takeStep>
@@ -30,14 +30,9 @@ export async function readOfficeCase(
   caseId: string,
   lock = false,
 ): Promise<{ whole: CaseDetail; reader: CaseReader }> {
-  // A stand-in keeps the side between its turns, for the steps that can be taken at any time, until the agency has staff.
-  const standsIn = sql`t.stands_in_for is not null and (t.done_on is null or not ${isStaffed(sql`t.stands_in_for`, sql`t.may`)})`
   const hasTurn = sql`exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${node.id})`
   const [turns, detail] = await allInOrder([
-    ctx.query(sql<{ side: string; raised: boolean; isSelected: boolean; counters: string[] }>`
-      select t.side, (t.raised and t.done_on is null) or (${standsIn}) as raised, not t.raised and t.stands_in_for is null as is_selected,
-        ${withPredecessorIds(node.id)} as counters from cases.turn t
-      where t.case_id = ${caseId} and t.county in (select k.county from cases.case k where k.id = ${caseId}) and t.node_id = ${node.id}`),
+    listOfficeTurns(ctx, caseId, node.id),
     readCaseDetail(ctx, services, sql`k.id = ${caseId} and ${hasTurn}`, lock),
   ])
   const [turn] = turns
@@ -46,17 +41,7 @@ export async function readOfficeCase(
   if (fileSubjectId(detail) === ctx.account.subjectId || (await isExcludedFromCase(ctx, detail))) throw new DomainError('NOT_FOUND')
   const raised = turns.flatMap(({ side, raised: now }) => (now ? [side] : []))
   const reader = officeReader(ctx, detail, node, raised, turn.counters)
-  const whole = redactForReader(detail, reader, ctx.account.name)
-  // A stand-in or a superior has its turn without being selected.
-  const mayBeRemoved = reader.sides.length === 0 && turns.every(({ isSelected }) => isSelected)
-  const entryCount = mayBeRemoved
-    ? countEntriesUntilRemoval(
-        detail,
-        turns.map(({ side }) => side),
-        turn.counters,
-      )
-    : undefined
-  return entryCount === undefined ? { whole, reader } : { whole: withoutLaterAnswers(whole, entryCount), reader: { ...reader, entryCount } }
+  return hideEntriesAfterRemoval(redactForReader(detail, reader, ctx.account.name), reader, turns)
 }
 
 /**
