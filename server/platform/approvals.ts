@@ -237,6 +237,13 @@ function awaitsCallerSql(ctx: Context): RawBuilder<boolean> {
       where may.needs = agreement.needs and (path = may.within or (may.below and starts_with(path, may.within))))`
 }
 
+/** Counts the requests that await a decision at a node's path or below it. */
+export async function countPendingApprovals(ctx: Context, path: string): Promise<number> {
+  const { count } = await ctx.get(sql<{ count: number }>`
+    select count(*)::int from platform.agreement where state = 'ASKED' and good_until > ${ctx.now} and starts_with(path, ${path})`)
+  return count
+}
+
 /** Requests that await the caller's decision, and those of the last 30 days that the caller made or decided. */
 export async function listApprovals(ctx: Context): Promise<{ mine: Approval[]; others: Approval[]; decided: Approval[] }> {
   const isRecent = sql`made_at > ${ctx.now}::timestamptz - interval '30 days'`

@@ -1,6 +1,7 @@
 /** The platform's entry point: accounts, posts, hierarchy nodes, events, jobs and files. It contains no domain concepts. */
 export {
   type Approval,
+  countPendingApprovals,
   decideApproval,
   listApproved,
   listApprovals,

@@ -1,4 +1,7 @@
-/** Moves, mergers, dissolutions and closures reach every record that declares a reference, also after a crash or a race. */
+/**
+ * Moves, mergers, dissolutions and closures reach every record that declares a reference, also after a crash or a race. Deaths and erasures
+ * are in references.people.test.ts.
+ */
 import { fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
@@ -184,7 +187,11 @@ test('after a move to another county, the new superior decides a waiting rename 
   const awaiting = async ({ person }: Desk) => (await person.call(listAgreements)).others.map(({ id }) => id)
   const [agreementId = ''] = await awaiting(former)
   const approval = { params: { agreementId }, body: { agreed: true } }
-  await commitChange(branch, { kind: 'MOVE', newParentId: testApp.node('乙镇党委').id })
+  const move = { kind: 'MOVE' as const, newParentId: testApp.node('乙镇党委').id }
+  const province = await adminOf('省委')
+  const { effects } = await province.person.call(previewChange, { params: { organisationId: branch.id }, body: documentOf(move) })
+  expect(effects.map(({ zh }) => zh)).toContain('1项待复核的申请随之移交，改隶后按新的隶属关系复核。')
+  await commitChange(branch, move)
   expect(await former.person.refusal(decideAgreement, approval), 'before the projection has run').toMatchObject({ code: 'NOT_FOUND' })
   await settle()
   expect([await awaiting(former), await awaiting(next)]).toEqual([[], [agreementId]])

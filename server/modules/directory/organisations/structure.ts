@@ -1,5 +1,5 @@
 /** Changes of the tree: founding, moving and dissolving an organisation. */
-import { type Context, type LocalizedText, sql } from '#platform'
+import { type Context, countPendingApprovals, type LocalizedText, sql } from '#platform'
 import { formatDayWithYear, cite } from '#rules'
 import { areaNames, resolveAreaCode } from '#modules/directory/areas'
 import { addOrganisations } from './add.ts'
@@ -138,8 +138,9 @@ export async function planMove({ ctx, organisation, document }: ChangeContext, c
   const collision = await ctx.find(sql`select from organisations.organisation where path = ${newPath} and id <> ${organisation.id}`)
   const moved = organisation.below + 1
   const members = await countMembersWithin(ctx, organisation.path)
+  const approvals = await countPendingApprovals(ctx, organisation.path)
   return {
-    effects: [
+    effects: compactMessages(
       {
         zh: `自${formatDayWithYear(document.effectiveOn).zh}起，${organisation.shortName}及其下级共${moved}个党组织改隶${superior.shortName}，历史统计不变。`,
         en: `${organisation.shortName} and its subordinates (${moved} in total) report to ${superior.shortName} from ${document.effectiveOn}. Past statistics are unchanged.`,
@@ -148,7 +149,11 @@ export async function planMove({ ctx, organisation, document }: ChangeContext, c
         zh: `${members.all}名党员的组织关系随所在支部一并调整，无需本人办理。`,
         en: `${members.all} members transfer automatically with their branches.`,
       },
-    ],
+      approvals > 0 && {
+        zh: `${approvals}项待复核的申请随之移交，改隶后按新的隶属关系复核。`,
+        en: `Requests that await approval (${approvals}) move along, and are decided under the new superior.`,
+      },
+    ),
     blockers: compactMessages(
       superior.dissolvedOn !== null && alreadyDissolvedMessage(superior.shortName),
       findParentKindProblem(organisation.kind, superior.kind),
