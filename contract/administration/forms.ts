@@ -208,7 +208,12 @@ export const listReplies = operation({
   access: existing,
   params: formParams,
   query: PageQuery.extend({ ...PeriodQuery.shape, q: Search, state: z.enum(replyStates).optional() }),
-  returns: page(ReplyRow.extend({ answers: Answers })),
+  returns: page(
+    ReplyRow.extend({
+      answers: Answers,
+      earlierMeaningKeys: z.array(z.string()).describe('The fields that had another meaning in this reply’s version than they have now.'),
+    }),
+  ),
   fails: ['NOT_FOUND'],
 })
 

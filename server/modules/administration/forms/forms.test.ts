@@ -161,6 +161,32 @@ describe('after options are retyped and a unit is changed', () => {
     ])
   })
 
+  test('the reply list names the fields that a reply answered in an earlier meaning', async () => {
+    const { params } = await publishBoth()
+    const { items } = await county.person.call(contract.listReplies, { params, query: {} })
+    expect(Object.fromEntries(items.map(({ version, earlierMeaningKeys }) => [version, earlierMeaningKeys]))).toEqual({
+      1: ['amount'],
+      2: [],
+    })
+  })
+
+  test('totals and the export name a hint only where nothing else tells two numbers apart', async () => {
+    const inUnit = (hint: string) =>
+      designOf({
+        fields: [
+          { ...amount('面积'), hint },
+          { ...visitsField, hint: '含电话走访' },
+        ],
+      })
+    const { id, params } = await publish(county, inUnit('亩'))
+    await publish(county, inUnit('公顷'), { formId: id })
+    const { fields } = await county.person.call(contract.getTotals, { params, query: {} })
+    expect(fields.map(({ label }) => label)).toEqual(['面积（公顷）', '走访户数', '面积（亩）'])
+    const { body } = await county.person.ask(contract.exportReplies, { params, query: {} })
+    const sheet = (await new (loadExceljs().Workbook)().xlsx.load(body as ArrayBuffer)).getWorksheet('汇总')
+    expect(sheet?.getColumn(1).values.slice(-3)).toEqual(['面积（公顷）（第2版新增）', '走访户数', '面积（亩）（旧版本）'])
+  })
+
   test('the office can say afterwards that a meaning stayed, and a wording that returns has its earlier answers again', async () => {
     const { id, readTotals } = await publishBoth()
     await publish(county, designWith('满意', '金额（万元）'), { formId: id, sameMeaning: ['mood.a'] })

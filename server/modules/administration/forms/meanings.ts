@@ -96,6 +96,10 @@ export const toKeyedAnswers = (fields: readonly KeyedField[], answers: Answers):
     fields.flatMap((field) => (answers[field.storedKey] === undefined ? [] : [[field.key, toKeyedValue(field, answers[field.storedKey])]])),
   )
 
+/** Lists the stored keys of one version's fields to which a later version gave another meaning. */
+export const listEarlierMeaningKeys = (fields: readonly KeyedField[]): string[] =>
+  fields.filter(({ key, storedKey }) => key !== storedKey).map(({ storedKey }) => storedKey)
+
 type Keyed = Pick<KeyedField, 'key' | 'storedKey'> & Partial<Pick<KeyedField, 'options' | 'columns'>>
 
 /** Lists the stored keys of the items that both lists have, and whose meaning, or that of an option or column of theirs, differs. */

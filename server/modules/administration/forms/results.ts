@@ -19,7 +19,7 @@ import {
 } from './storage.ts'
 import { selectUnitOfficers } from './respondents.ts'
 import { addAnswers, emptyTotals, type FieldTotal, type MergedField, mergeFields } from './tally.ts'
-import { type KeyedField, listKeyedFields, toKeyedAnswers } from './meanings.ts'
+import { type KeyedField, listEarlierMeaningKeys, listKeyedFields, toKeyedAnswers } from './meanings.ts'
 
 type Totals = ReturnsOf<typeof contract.getTotals>
 type MissingUnits = ReturnsOf<typeof contract.listMissingUnits>
@@ -83,7 +83,7 @@ export async function getResults(
 export async function listReplies(
   ctx: Context,
   keys: Keys,
-  { condition, withheld }: Results,
+  { condition, withheld, fieldsByVersion }: Results,
   { q = '', state, ...paging }: QueryOf<typeof contract.listReplies>,
 ): Promise<ReturnsOf<typeof contract.listReplies>> {
   const { clause, toPage } = pageByOffset(paging)
@@ -94,7 +94,13 @@ export async function listReplies(
   const replies = await ctx.query(
     selectReplies(sql`${condition} and ${matches} and ${hasState} order by r.submitted_at desc, r.id ${clause}`),
   )
-  return toPage(replies.map((reply) => ({ ...toReplyRow(reply), answers: openAnswers(keys, reply) })))
+  return toPage(
+    replies.map((reply) => ({
+      ...toReplyRow(reply),
+      answers: openAnswers(keys, reply),
+      earlierMeaningKeys: listEarlierMeaningKeys(fieldsByVersion.get(reply.version) ?? []),
+    })),
+  )
 }
 
 async function addUp(ctx: Context, keys: Keys, { fields, fieldsByVersion, condition }: Results): Promise<FieldTotal[]> {

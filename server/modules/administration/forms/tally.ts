@@ -1,7 +1,7 @@
 /** Adds up answers across versions. A field, column or option is the same in two versions if its key is, which `meanings.ts` decides. */
 import type { getTotals } from '#contract/administration/forms'
 import type { ReturnsOf } from '#contract/operation'
-import type { Answers, DesignField } from '#procedures'
+import { type Answers, type DesignField, wordingOf } from '#procedures'
 import type { KeyedField } from './meanings.ts'
 
 export type FieldTotal = ReturnsOf<typeof getTotals>['fields'][number]
@@ -23,10 +23,13 @@ function describeChange(history: History<{ key: string }>, key: string): Labelle
   return addedIn === undefined ? { zh: '已删除', en: 'deleted' } : { zh: `第${addedIn}版新增`, en: `added in version ${addedIn}` }
 }
 
+/** Items that differ only in their hint get it added to their label. */
 function mergeByKey<Item extends Pick<KeyedField, 'key' | 'label' | 'meaningNote'>>(history: History<Item>): (Item & Labelled)[] {
   const all = history.flatMap(({ items }) => items)
   const newest = [...Map.groupBy(all, ({ key }) => key).values()].flatMap((same) => same.slice(0, 1))
-  return newest.map((item) => ({ ...item, versionNote: item.meaningNote ?? describeChange(history, item.key) }))
+  const labelOf = (item: Item): string =>
+    newest.some((other) => other.label === item.label && wordingOf(other) !== wordingOf(item)) ? wordingOf(item) : item.label
+  return newest.map((item) => ({ ...item, label: labelOf(item), versionNote: item.meaningNote ?? describeChange(history, item.key) }))
 }
 
 const toLabelled = ({ key, label, versionNote }: Labelled): Labelled => ({ key, label, versionNote })

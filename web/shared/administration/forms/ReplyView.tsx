@@ -1,7 +1,7 @@
-/** Shows a reply under the labels of the version that it answered. */
+/** Shows a reply under the labels of the version that it answered. A number's label includes its hint, which often holds the unit. */
 import type { ReactElement } from 'react'
 import { getReplyFile, replyStates } from '#contract/administration/forms'
-import { type Answers, type CompiledCondition, compileDesign, type Field, type FormDesign, getVisibleFields } from '#procedures'
+import { type Answers, type CompiledCondition, compileDesign, type Field, type FormDesign, getVisibleFields, wordingOf } from '#procedures'
 import { callForFile } from '../../client.ts'
 import { Attachments } from '../../core/cases/Attachments.tsx'
 import { formatCaseAnswer } from '../../core/cases/caseAnswers.ts'
@@ -58,11 +58,12 @@ export function ReplyAnswers({ design, answers, replyId }: { design: FormDesign;
       return <Attachments answers={{ value }} fetch={(fileId) => callForFile(getReplyFile, { params: { replyId, fileId } })} />
     return formatReplyAnswer(field, value)
   }
+  const wordings = new Map(design.fields.map((field) => [field.key, wordingOf(field)]))
   return (
     <dl className="card reply-answers">
       {getVisibleFields(compileDesign(design), answers).map(([key, field]) => (
         <div key={key}>
-          <dt className="quiet">{t(field.words)}</dt>
+          <dt className="quiet">{wordings.get(key)}</dt>
           <dd className="prose">{renderAnswer(field, answers[key])}</dd>
         </div>
       ))}

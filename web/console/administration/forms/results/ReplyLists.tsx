@@ -4,7 +4,7 @@ import type { ReactElement } from 'react'
 import { listMissingUnits, listReplies, replyStates } from '#contract/administration/forms'
 import { remindMissingUnits } from '#contract/administration/formFollowUp'
 import type { ReturnsOf } from '#contract/operation'
-import { compileDesign, type FormDesign } from '#procedures'
+import { compileDesign, type DesignField, type FormDesign, wordingOf } from '#procedures'
 import { formatReplyAnswer, ReplyAnswers } from '../../../../shared/administration/forms/ReplyView.tsx'
 import { formatTimestamp } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
@@ -52,15 +52,25 @@ export function ReplyList({ form, period, isWithheld }: ListProps & { isWithheld
     { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },
     { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => submittedAt && formatTimestamp(submittedAt) },
   ]
+  const fieldIn = (version: number, key: string): DesignField | undefined => designOf(version).fields.find((field) => field.key === key)
+  function formatCell({ version, answers, earlierMeaningKeys }: ReplyRow, key: string): string {
+    const answer = formatReplyAnswer(compiled.get(version)?.[key], answers[key])
+    const field = fieldIn(version, key)
+    if (field === undefined || (answers[key] ?? '') === '' || !earlierMeaningKeys.includes(key)) return answer
+    return t('formDesigner.earlierAnswer', { answer, wording: wordingOf(field) })
+  }
+  /** A hint can be long, so a heading has it only if it has changed. */
+  const headingOf = (field: DesignField): string =>
+    form.versions.some(({ version }) => (fieldIn(version, field.key) ?? field).hint !== field.hint) ? wordingOf(field) : field.label
   const answerColumns = designOf(form.liveVersion)
     .fields.filter(({ prefill }) => prefill !== 'NAME' && prefill !== 'ORGANISATION')
     .slice(0, maxAnswerColumns)
-    .map(({ key, label, type }): Column<ReplyRow> => ({
-      key: `answer ${key}`,
-      title: label,
-      number: type === 'NUMBER',
+    .map((field): Column<ReplyRow> => ({
+      key: `answer ${field.key}`,
+      title: headingOf(field),
+      number: field.type === 'NUMBER',
       hideWhenNarrow: !form.anonymous,
-      cell: ({ version, answers }) => formatReplyAnswer(compiled.get(version)?.[key], answers[key]),
+      cell: (row) => formatCell(row, field.key),
     }))
   return (
     <ListPage

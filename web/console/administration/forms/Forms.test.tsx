@@ -1,0 +1,52 @@
+/** Reworded fields and edit conflicts in the console's form pages. */
+import { screen } from '@testing-library/dom'
+import { expect, test } from 'vitest'
+import { putReply } from '#contract/administration/forms'
+import type { FormDesign } from '#procedures'
+import { designOf, publish, replyTo, saveDraft } from '../../../../server/test/drivers/forms.ts'
+import { type Desk, deskOf } from '../../../../server/test/fixtures/offices.ts'
+import { demoId } from '#modules/directory/organisations'
+import texts from '../../../shared/i18n/zh/console.json'
+import { click, press, setUpPages, textsOf } from '../../../test/renderPages.tsx'
+import { Console } from '../../Console.tsx'
+import { features } from '../../features.ts'
+import { registerFeatures } from '../../ui/navigation.ts'
+
+registerFeatures(features)
+const { render, signInApi } = setUpPages(<Console />, { console: texts })
+
+const user = '李阿普'
+const signInOffice = async (): Promise<Desk> => deskOf(await signInApi(user, 'BRANCH_SECRETARY'), demoId('branch', '隔界村'))
+
+const designIn = (money: string, area: string): FormDesign =>
+  designOf({
+    audience: 'ANYONE',
+    repeatable: true,
+    fields: [
+      { key: 'amount', type: 'NUMBER', label: `金额（${money}）`, required: false },
+      { key: 'area', type: 'NUMBER', label: '面积', hint: area, required: false },
+    ],
+  })
+
+test('publishing shows the old and the new words of each reworded field', async () => {
+  const office = await signInOffice()
+  const { id } = await publish(office, designIn('元', '亩'))
+  await saveDraft(office, designIn('万元', '公顷'), id)
+  await render(`/console/forms?design=${id}`, user)
+  await press('发布表单')
+  await expect.poll(() => textsOf('fieldset.inset label')).toEqual(['“金额（元）”改为“金额（万元）”', '“面积（亩）”改为“面积（公顷）”'])
+})
+
+test('the reply list and the reply show an earlier answer with the words that it answered', async () => {
+  const office = await signInOffice()
+  const { id } = await publish(office, designIn('元', '亩'))
+  await office.person.call(putReply, replyTo(id, { amount: 500, area: 30 }))
+  await publish(office, designIn('万元', '公顷'), { formId: id })
+  await office.person.call(putReply, replyTo(id, { amount: 2 }, { version: 2 }))
+  await render(`/console/forms?form=${id}&tab=replies`, user)
+  const earlier = await screen.findByText('500（旧版本：金额（元））')
+  expect(textsOf('th')).toEqual(expect.arrayContaining(['金额（万元）', '面积（公顷）']))
+  expect(textsOf('td')).toEqual(expect.arrayContaining(['2', '30（旧版本：面积（亩））']))
+  await click(earlier)
+  await expect.poll(() => textsOf('.printed-reply dl > div')).toEqual(['金额（元）500', '面积（亩）30'])
+})
