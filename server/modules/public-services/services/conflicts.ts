@@ -75,11 +75,12 @@ const otherBirthdayConflict = (numbers: string[]) =>
     'This applicant also applied for a child of this name with another birthday',
   )
 
-/** Finds a recorded death of the person in a field. Cases are read directly too, because an upgrade adds earlier deaths over some hours. */
+/** Finds a recorded death of the person in a field. Cases are read directly, because the record of deaths follows them with a delay. */
 async function listDeathConflicts(ctx: Context, detail: CaseDetail, field = 'applicant'): Promise<Conflict[]> {
   const numbers = await listOtherCaseNumbers(ctx, detail, field, sql`c.field = 'deceased' and ${isInForce}`)
   if (numbers.length > 0) return [{ keys: numbers, says: describeDeath(numbers) }]
-  const death = await ctx.find(selectDeathIds({ hashes: sql`array(${identityHashQuery(detail, field)})`, ids: sql`'{}'::uuid[]` }))
+  const deathIds = selectDeathIds({ hashes: sql`array(${identityHashQuery(detail, field)})`, ids: sql`'{}'::uuid[]` })
+  const death = await ctx.find(sql`select from (${deathIds}) d where not exists (select from cases.case k where k.id = d.id)`)
   return death === undefined ? [] : [{ keys: [describeDeath([]).zh], says: describeDeath([]) }]
 }
 
