@@ -43,6 +43,8 @@ export interface AskRule extends DeathRuleBase {
   may: Permission
   /** SQL on row `t`: what the task calls it. It is read with the handler's rights. */
   name: RawBuilder<string>
+  /** SQL on row `t`: the node that the task's link needs, if it is not always the handler. */
+  nodeId?: RawBuilder<string>
   task: (row: { id: string; name: string; nodeId: string }) => Pick<Task, 'title' | 'note' | 'act' | 'href'>
 }
 

@@ -32,14 +32,14 @@ export async function listFollowUpTasks(ctx: Context): Promise<Task[]> {
     const since = new Map(followUps.flatMap((row) => (row.reference === reference ? [[row.recordId, row.since] as const] : [])))
     if (since.size === 0) continue
     const ids = [...since.keys()]
-    const live = await ctx.query(sql<{ id: string; name: string }>`
-      select t.id, ${rule.name} as name from ${sql.table(table)} t where t.id = any(${ids}::uuid[]) and (${rule.isLive ?? sql`true`})
+    const live = await ctx.query(sql<{ id: string; name: string; nodeId: string }>`
+      select t.id, ${rule.name} as name, ${rule.nodeId ?? sql`${post.node.id}::uuid`} as node_id from ${sql.table(table)} t where t.id = any(${ids}::uuid[]) and (${rule.isLive ?? sql`true`})
       order by array_position(${ids}::uuid[], t.id) limit ${maxTasksPerRule}`)
     for (const row of live)
       tasks.push({
         key: `persons.death ${reference} ${row.id}`,
         kind: 'persons.death',
-        ...rule.task({ ...row, nodeId: post.node.id }),
+        ...rule.task(row),
         postId: post.id,
         since: since.get(row.id) ?? null,
         due: null,

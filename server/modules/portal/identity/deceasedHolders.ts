@@ -1,6 +1,6 @@
 /** A post stays when an agency records its holder's death, because only a security administrator can end or hand over every post. */
 import { isOffice, roleNames } from '#contract/roles'
-import { type PersonReference, personReference, sql } from '#platform'
+import { type Context, type PersonReference, personReference, sql, validationError } from '#platform'
 
 export const postHolderReference: PersonReference = personReference({
   on: 'died',
@@ -16,3 +16,14 @@ export const postHolderReference: PersonReference = personReference({
     href: `/console/posts?post=${id}`,
   }),
 })
+
+/** @throws DomainError INVALID if the account's holder is on record as dead */
+export async function assertLiving(ctx: Context, accountId: string): Promise<void> {
+  if ((await ctx.find(sql`select from platform.account where id = ${accountId} and is_deceased`)) === undefined) return
+  throw validationError(
+    'INVALID',
+    'body.phone',
+    '该手机号的使用人已登记去世，不能授予岗位。登记有误的，请先更正。',
+    'The holder of this number is on record as deceased, and cannot get a role. If the record is wrong, correct it first.',
+  )
+}

@@ -23,6 +23,7 @@ import {
 } from '#platform'
 import { dayOf, formatDayWithYear, maskPhone } from '#rules'
 import { branchKinds } from '#rules/branches'
+import { assertLiving } from './deceasedHolders.ts'
 import { identifyGrantee, saveGrantee, listOwnAccountIds } from './grantee.ts'
 import { assertHasSuccessor } from './lastApprover.ts'
 import { ensureMemberPosts } from './phoneNumbers.ts'
@@ -147,6 +148,7 @@ export async function grantSinglePost(
   const before = existingPosts.find((post) => post.id === postId)
   if (before !== undefined && (before.accountId !== accountId || before.nodeId !== node.id || before.role !== role))
     throw new DomainError('ID_TAKEN')
+  if (before === undefined) await assertLiving(ctx, accountId)
   const misplaced = findRoleNodeError(node, role)
   if (misplaced !== undefined) throw new DomainError('INVALID', { fields: roleField(misplaced) })
   assertSeparationOfDuties(

@@ -1,8 +1,9 @@
 /** Decides whether a session meets the sign-in policy. A session that does not has no staff posts, however it was opened. */
-import { isOffice, roleNames } from '#contract/roles'
+import { holds, isOffice, roleNames } from '#contract/roles'
 import type { Account, StaffSessionState, StaffSignInStep } from '../../db/caller.ts'
 import type { Context } from '../../db/context.ts'
 import { sql } from '../../db/database.ts'
+import { isCurrentPostSql } from '../accountUse.ts'
 import { isAllowedAddress } from './networks.ts'
 
 /** SQL: is `p` a staff post? */
@@ -13,20 +14,25 @@ export const hasSecondFactorSql = sql<boolean>`exists (select from platform.seco
 const earliestSignInSql = sql`platform.now() - make_interval(hours => policy.max_session_hours)`
 const passwordExpirySql = sql`a.password_accepted_at + make_interval(days => policy.password_days)`
 
-/** SQL: the `StaffSessionState` of session `s` and account `a`; null while the policy is off. A suspension outlasts the policy. */
+/** SQL: are the staff posts of account `a` suspended? Approvers of posts keep theirs on a death, or a wrong record could lock everyone out. */
+const isSuspendedSql = sql<boolean>`(a.suspended_at is not null or (a.is_deceased and not exists (
+  select from platform.post p where p.account_id = a.id and ${isCurrentPostSql}
+    and p.role in (${sql.join(roleNames.filter((role) => holds(role, 'agree:post')).map((role) => sql.lit(role)))}))))`
+
+/** SQL: the `StaffSessionState` of session `s` and account `a`; null while the policy is off. A suspension needs no policy. */
 export const staffSessionStateSql = sql<StaffSessionState | null>`(
   select json_build_object(
     'step', case
-      when a.suspended_at is not null then 'suspended'
+      when ${isSuspendedSql} then 'suspended'
       when not factor.is_enrolled or s.verified_at is null or s.verified_at <= ${earliestSignInSql} then case
         when greatest(s.created_at, s.proven_at) <= ${earliestSignInSql} then 'prove'
         when factor.is_enrolled then 'verify' else 'enrol' end
       when s.idle_from is null or s.idle_from <= platform.now() - make_interval(mins => policy.idle_minutes) then 'unlock'
       when a.password_hash is not null and (a.password_accepted_at is null or ${passwordExpirySql} <= platform.now()) then 'password' end,
-    'hasFactor', factor.is_enrolled, 'wasVerified', s.verified_at is not null, 'allowedNetworks', policy.allowed_networks,
-    'idleMinutes', policy.idle_minutes, 'passwordExpiresAt', ${passwordExpirySql})
-  from platform.sign_in_policy policy, lateral (select ${hasSecondFactorSql} as is_enrolled) factor
-  where policy.enabled or a.suspended_at is not null)`
+    'hasFactor', factor.is_enrolled, 'wasVerified', s.verified_at is not null, 'allowedNetworks', coalesce(policy.allowed_networks, '{}'),
+    'idleMinutes', coalesce(policy.idle_minutes, 0), 'passwordExpiresAt', ${passwordExpirySql})
+  from (select ${hasSecondFactorSql} as is_enrolled) factor left join platform.sign_in_policy policy on true
+  where policy.enabled or ${isSuspendedSql})`
 
 /** Reads a session's state without the cache. It matters only if the account holds a staff post. */
 export async function findStaffSessionState(ctx: Context, sessionId: string): Promise<StaffSessionState | undefined> {
