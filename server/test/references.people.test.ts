@@ -3,7 +3,9 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { getCase, getMyCase, openMyCase } from '#contract/core/cases'
 import { getCertificate, takeBackCertificate } from '#contract/core/certificates'
-import { putMember } from '#contract/directory/members'
+import { listMembers, putMember } from '#contract/directory/members'
+import { me } from '#contract/portal/identity'
+import { grantPost } from '#contract/portal/posts'
 import { listNotifications } from '#contract/portal/notifications'
 import { answerPrivacyRequest, putPrivacyRequest } from '#contract/portal/privacy'
 import { claimWish } from '#contract/public-services/partnerships'
@@ -163,6 +165,36 @@ test('an account without a member record is found by the number that its holder 
   await certifyDeath(identity)
   expect((await read(community, wish)).state).toBe('DROPPED')
   expect(await deathTasks(admin)).toEqual(['白阿婆已登记去世，其岗位尚未终止'])
+})
+
+test('a dead secretary cannot act or get another post, and the committee gets the task', async () => {
+  const [branch, identity, memberId] = [testApp.node('乙村党支部'), nextIdentity('盘金安'), randomUUID()]
+  const committee = deskOf(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'), testApp.node('甲镇党委').id)
+  const body = memberBody({ name: '盘金安', identityNumber: identity.identityNumber, bornOn: '1941-01-02' })
+  await committee.person.call(putMember, { params: { organisationId: branch.id, memberId }, body })
+  const officer = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '盘金安', memberId })
+  const roster = { params: { organisationId: branch.id }, query: {} }
+  await officer.call(listMembers, roster)
+  await certifyDeath(identity)
+  testApp.app.services.forget(officer.accountId)
+
+  expect(await officer.refusal(listMembers, roster)).toMatchObject({ code: 'STAFF_SIGN_IN_NEEDED' })
+  expect(await officer.call(me)).toMatchObject({ staffSignIn: { step: 'suspended' } })
+  expect(await deathTasks(committee)).toEqual(['核实盘金安是否已去世'])
+  const phone = await testApp.inside((ctx) => testApp.app.services.identity.phoneOf(ctx, officer.accountId))
+  const post = { name: '盘金安', phone, role: 'COMMITTEE_ADMIN' as const, from: today, until: null }
+  const admin = await testApp.signIn('SECURITY_ADMIN', '省委')
+  const params = { organisationId: committee.organisationId, postId: randomUUID() }
+  expect(JSON.stringify(await admin.refusal(grantPost, { params, body: post }))).toContain('已登记去世')
+})
+
+test('closing an account withdraws its wish', async () => {
+  const { person } = await addMember('李老根')
+  const [wish, params] = [await publishWish(person), { requestId: randomUUID() }]
+  await person.call(putPrivacyRequest, { params, body: { kind: 'CLOSE_ACCOUNT', details: '' } })
+  await (await testApp.signIn('SECURITY_ADMIN', '省委')).call(answerPrivacyRequest, { params, body: { state: 'DONE', reply: '已注销' } })
+  expect((await housing.person.ask(claimWish, claimOf(wish))).status).toBeGreaterThanOrEqual(400)
+  expect(await testApp.inside((ctx) => ctx.get(sql`select state from cases.case where id = ${wish}`))).toEqual({ state: 'WITHDRAWN' })
 })
 
 describe('a wrong record', () => {

@@ -88,6 +88,7 @@ export {
   type CaseDetail,
 } from './caseDetail.ts'
 export { describeDeath } from './deathWarnings.ts'
+export { withdrawCasesOnClosure } from './workflow/accountClosure.ts'
 export { addJobsAfterDeath, isForDeceasedSql } from './workflow/deaths.ts'
 export { handOverCase } from './workflow/mergers.ts'
 export { listRemainingSteps } from './workflow/remainingSteps.ts'

@@ -8,6 +8,7 @@ import {
   privacyRequestStates,
 } from '#contract/portal/privacy'
 import { holds } from '#contract/roles'
+import { withdrawCasesOnClosure } from '#modules/core/cases'
 import { rolesWith } from '#modules/core/staffing'
 import { type Context, notifyAll, pageByOffset, type RawBuilder, type Services, sql, type Task, isUsablePostSql } from '#platform'
 import { dayOf } from '#rules'
@@ -55,6 +56,7 @@ async function carryOut(ctx: Context, services: Services, request: StoredRequest
   await ctx.query(sql`select from platform.account where id = ${accountId} for update`)
   const subject = await getSubject(ctx, accountId)
   await withSubjectAccess(ctx, subject, async (subjectCtx) => {
+    if (scope.kind === 'CLOSE_ACCOUNT') await withdrawCasesOnClosure(subjectCtx, services, accountId, subject.personId)
     const cases = await eraseUnlessKept(subjectCtx, services, await listCasesInScope(subjectCtx, services, subject, scope))
     const outcome = await describeErasure(subjectCtx, subject, scope, cases, new Date(request.createdAt))
     await subjectCtx.query(sql`update privacy.request set outcome = ${JSON.stringify(outcome)} where id = ${id}`)

@@ -19,7 +19,10 @@ import { confidentialCodes } from './mergers.ts'
 import { isActiveHandler } from './recipients.ts'
 import { isLivingPerson } from '../deathWarnings.ts'
 
-const endingCodes = procedures.flatMap(({ code, steps }) => (Object.values(steps).some(({ onDeath }) => onDeath === true) ? [code] : []))
+/** The procedures that cannot go on without their applicant. */
+export const endingCodes: string[] = procedures.flatMap(({ code, steps }) =>
+  Object.values(steps).some(({ onDeath }) => onDeath === true) ? [code] : [],
+)
 
 const selectCasesNaming = ({ identityHash }: Death) => sql`
   select c.county, c.case_id from cases.concerned c where c.identity_hash = ${identityHash} and ${isLivingPerson}`
