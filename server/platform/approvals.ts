@@ -146,7 +146,8 @@ async function insertRequest(ctx: Context, { secrets }: Pick<Services, 'secrets'
     select count(*)::int as open from platform.agreement where account_id = ${ctx.account.id} and state = 'ASKED' and good_until > ${ctx.now}`)
   if (open >= maxPending) throw tooManyPendingError()
   const stored: StoredInput = fetched ? asked : { ...asked, address: ctx.caller.address, wasInScope: ctx.scope.contains(node.path) }
-  const description = { zh: about.zh + beside.zh, en: `${about.en} ${beside.en}`.trim() }
+  const description =
+    beside.zh === '' ? about : { zh: withFullStop(about.zh, '。') + beside.zh, en: `${withFullStop(about.en, '.')} ${beside.en}` }
   await ctx.query(sql`
     insert into platform.agreement (county, id, operation, needs, node_id, path, about, asked_sealed, hash, matter, account_id, post_id, by_name, concerns, fetched,
       good_until)
@@ -206,6 +207,18 @@ async function withdrawMatching(ctx: Context, condition: RawBuilder<unknown>): P
     emitApprovalEvent(ctx, { id, node: { id: nodeId, path, county }, operation: { id: operation } }, 'withdrawn')
   }
   return rows.length
+}
+
+/**
+ * Rejects pending requests that can no longer succeed. Their requesters are told.
+ * @param condition SQL condition on the request `t`
+ */
+export async function rejectApprovals(ctx: Context, condition: RawBuilder<unknown>, reason: string): Promise<void> {
+  const rows = await ctx.query(sql<Pick<Approval, 'id' | 'county' | 'nodeId' | 'path' | 'operation'>>`
+    update platform.agreement t set state = 'REFUSED', decided_at = ${ctx.now}, reason = ${reason}
+    where state = 'ASKED' and good_until > ${ctx.now} and ${condition} returning id, county, node_id, path, operation`)
+  for (const { id, county, nodeId, path, operation } of rows)
+    emitApprovalEvent(ctx, { id, node: { id: nodeId, path, county }, operation: { id: operation } }, 'refused')
 }
 
 const alreadyDecidedError = () =>
@@ -283,13 +296,14 @@ export async function decideApproval(
   if (agreed && !approval.fetched && operation !== undefined) {
     const { address, wasInScope = false, ...input } = JSON.parse(services.secrets.open(row.sealed)) as StoredInput
     const requester = { ...(await loadRequester(ctx, services, approval, row.postId)), ...(address !== undefined && { address }) }
-    // If the node has moved out of the requester's scope since, the operation runs with the approver's.
-    const hasMovedAway = wasInScope && requester.post !== null && !path.startsWith(requester.post.node.path)
-    await services
-      .perform(ctx, operation, hasMovedAway ? { ...requester, post: decidingPost } : requester, input)
-      .catch((error: unknown) => {
-        throw error instanceof DomainError && error.code === 'AGREEMENT_NEEDED' ? staleApprovalError() : error
-      })
+    // If the node has moved out of the requester's scope since, the operation runs in the approver's, with the requester's role.
+    const post =
+      wasInScope && requester.post !== null && !path.startsWith(requester.post.node.path)
+        ? { ...decidingPost, role: requester.post.role }
+        : requester.post
+    await services.perform(ctx, operation, { ...requester, post }, input).catch((error: unknown) => {
+      throw error instanceof DomainError && error.code === 'AGREEMENT_NEEDED' ? staleApprovalError() : error
+    })
     // An approval is single-use, even if the operation had nothing left to do.
     await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${approval.county} and id = ${id}`)
   }

@@ -6,6 +6,7 @@ export {
   listApproved,
   listApprovals,
   missingApproverHook,
+  rejectApprovals,
   requireApproval,
   withdrawApproval,
 } from './approvals.ts'

@@ -14,6 +14,7 @@ import { getCase } from '#contract/core/cases'
 import { previewChange, putChange } from '#contract/directory/organisations'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listNotifications } from '#contract/portal/notifications'
+import { listMyTasks } from '#contract/portal/tasks'
 import { closeUnusedAgency, findPlaces } from '#modules/directory/agencies'
 import { type ChangeKind, type Context, countAffected, listRules, type Node, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
@@ -29,7 +30,7 @@ import { smallTree } from './harness/tree.ts'
 
 const county = '532530'
 const today = dayOf(new Date())
-const unusedNames = Array.from({ length: 24 }, (_, n) => `第${n}党支部`)
+const unusedNames = Array.from({ length: 28 }, (_, n) => `第${n}党支部`)
 let testApp: TestApp
 
 beforeAll(async () => {
@@ -80,6 +81,7 @@ const applyAgain = async (): Promise<void> => {
 
 /** Rules whose rows need a real case or member. The tests of their modules cover them. */
 const testedElsewhere: Readonly<Record<string, string>> = {
+  'platform.agreement.node_id': 'the test of a waiting rename below',
   'cases.case.about_id': 'agencies/closing.test.ts',
   'knowledge.question.organisation_id': 'knowledge.test.ts',
   'incidents.incident.desk_unit_id': 'the tests of incidents',
@@ -199,6 +201,31 @@ test('after a move to another county, the new superior decides a waiting rename 
   expect(await next.person.call(decideAgreement, approval)).toMatchObject({ state: 'DONE' })
 })
 
+async function requestRename({ id }: Node): Promise<{ author: Desk; agreementId: string }> {
+  const author = await adminOf('甲镇党委', `申请人${id.slice(0, 4)}`)
+  const body = documentOf({ kind: 'RENAME' as const, name: `${id.slice(0, 4)}党支部`, shortName: `${id.slice(0, 4)}党支部` })
+  await author.person.refusal(putChange, { params: { organisationId: id, changeId: randomUUID() }, body })
+  return { author, agreementId: (await author.person.call(listAgreements)).mine[0]?.id ?? '' }
+}
+
+test('after a move, an approver who could not make the change can still approve it', async () => {
+  const branch = nextBranch()
+  const { agreementId } = await requestRename(branch)
+  await commitChange(branch, { kind: 'MOVE', newParentId: testApp.node('乙镇党委').id })
+  await settle()
+  const approver = await testApp.signIn('APPROVER', '省委')
+  expect(await approver.call(decideAgreement, { params: { agreementId }, body: { agreed: true } })).toMatchObject({ state: 'DONE' })
+})
+
+test('a merger ends a waiting rename, and tells who asked for it', async () => {
+  const branch = nextBranch()
+  const { author } = await requestRename(branch)
+  await merge(branch, nextBranch())
+  expect((await author.person.call(listAgreements)).mine).toMatchObject([{ state: 'REFUSED' }])
+  const { items } = await author.person.call(listNotifications, { query: {} })
+  expect(items.map(({ title }) => title.zh)).toContainEqual(expect.stringContaining('已合并或撤销'))
+})
+
 test.each([['SUPERIOR', 'OWNER'] as const, ['OWN', 'SUPERIOR'] as const])(
   'after a move, a waiting and a returned 请示 for %s and %s go to the new superior',
   async (...approvals) => {
@@ -313,6 +340,26 @@ describe('the successor of a merged branch', () => {
     await housing.take(caseId, 'finish', { result: '疏通了' })
     expect(await successor.waiting()).toContain('吹哨报到：待评价')
   })
+})
+
+test('after a dissolution, the superior follows an emergency whistle that the preview has counted', async () => {
+  const [branch, town] = [nextBranch(), await adminOf('甲镇党委')]
+  const housing = await deskAt(testApp, '赵住建', `${county}000000`, 'HOUSING')
+  const answers = { what: '污水外溢', kind: 'EMERGENCY', unit: await nodeAnswer(testApp, housing.organisationId) }
+  const caseId = await (await secretaryOf(branch)).open('whistle', answers)
+  const body = documentOf({ kind: 'DISSOLVE' as const })
+  const { effects } = await town.person.call(previewChange, { params: { organisationId: branch.id }, body })
+  expect(effects.map(({ zh }) => zh)).toContain('1件正由其他单位办理的事项将由上级跟进。')
+  await commitChange(branch, { kind: 'DISSOLVE' })
+  await settle()
+  await housing.take(caseId, 'acknowledge')
+  expect(await town.person.call(getCase, { params: { organisationId: town.organisationId, caseId } })).toMatchObject({ id: caseId })
+  expect((await town.person.call(listMyTasks)).items.map(({ kind }) => kind)).toContain('cases.follow')
+  await housing.take(caseId, 'arrive')
+  await housing.take(caseId, 'finish', { result: '疏通了' })
+  await settle()
+  const { steps } = await town.person.call(getCase, { params: { organisationId: town.organisationId, caseId } })
+  expect(steps.map(({ step }) => step)).toContain('rate')
 })
 
 test('a merger can be approved although a notice has arrived since it was requested', async () => {

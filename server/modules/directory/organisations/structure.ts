@@ -149,6 +149,10 @@ export async function planMove({ ctx, organisation, document }: ChangeContext, c
         zh: `${members.all}名党员的组织关系随所在支部一并调整，无需本人办理。`,
         en: `${members.all} members transfer automatically with their branches.`,
       },
+      {
+        zh: '未办结的请示等事项，须上级办理的环节改由新的上级办理。',
+        en: 'In open cases, the steps of the superior go to the new superior.',
+      },
       approvals > 0 && {
         zh: `${approvals}项待复核的申请随之移交，改隶后按新的隶属关系复核。`,
         en: `Requests that await approval (${approvals}) move along, and are decided under the new superior.`,

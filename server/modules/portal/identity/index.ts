@@ -22,6 +22,7 @@ import { factorRoutes } from './staff/factorRoutes.ts'
 import { listSignInPolicyTasks, signInPolicyRoutes } from './staff/policy.ts'
 import { seed, seedHistory } from './demo/seed.ts'
 import { postHolderReference } from './deceasedHolders.ts'
+import { approvalNodeReference } from './lapsedApprovals.ts'
 
 export { registerAuditActions } from './auditActions.ts'
 export { type AuditedApprovalHooks, auditedApprovalsHook } from './approvals.ts'
@@ -69,7 +70,10 @@ export const identity: Module = {
       },
     },
   ],
-  references: [{ table: 'platform.post', references: { account_id: postHolderReference } }],
+  references: [
+    { table: 'platform.post', references: { account_id: postHolderReference } },
+    { table: 'platform.agreement', references: { node_id: approvalNodeReference } },
+  ],
   handlers(services) {
     registerOperationLabels(services.operations)
     return [

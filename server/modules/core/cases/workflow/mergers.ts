@@ -48,6 +48,10 @@ async function handOverOpenCases(ctx: Context, { from, into }: NodeChange): Prom
   if (cases.length > 0 && from.parentId !== into.parentId) await recheckCasesBelow(ctx, into.path)
 }
 
+/** SQL: turn `t` is in an open case that waits for others, so that its office only follows it. */
+const isFollowing = sql<boolean>`${isOpenExcept(notHandedOver)} and not exists (
+  select from cases.turn own where (own.county, own.case_id, own.node_id) = (t.county, t.case_id, t.node_id) and own.done_on is null)`
+
 const escalation = {
   policy: 'follow',
   countBy: 'case_id',
@@ -72,6 +76,17 @@ export const officeReference: Reference = nodeReference(
   },
   { ...escalation, on: ['merged'], isLive: () => sql`${awaitsOnlyOwnOffice} and not ${isOpenExcept(confidentialCodes)}` },
   { ...escalation, on: ['dissolved'], isLive: () => sql`${awaitsOnlyOwnOffice} and ${isOpenExcept(['election'])}` },
+  {
+    on: ['dissolved'],
+    policy: 'follow',
+    isLive: () => isFollowing,
+    countBy: 'case_id',
+    describe: (count) => ({
+      zh: `${count}件正由其他单位办理的事项将由上级跟进。`,
+      en: `The parent organisation will follow the open cases that others are handling (${count}).`,
+    }),
+    run: (ctx, { from, into }) => moveTurns(ctx, from.id, into, isFollowing),
+  },
   {
     on: ['closed'],
     policy: 'follow',
