@@ -26,30 +26,36 @@ export function ConflictTable({ fields, onKeepMine, onTake }: ConflictTableProps
   const mustChoose = fields.some(({ mine }) => mine !== null)
   return (
     <section className="conflict" role="alert" tabIndex={-1} ref={section}>
-      <p>
-        <b>{t('formFields.conflict.title')}</b>{' '}
-        {t(`formFields.conflict.${mustChoose ? 'choose' : fields.length > 0 ? 'separate' : 'same'}`)}
-      </p>
-      {fields.length > 0 && (
-        <table aria-label={t('formFields.conflict.title')}>
-          <thead>
-            <tr>
-              <th scope="col">{t('formFields.conflict.field')}</th>
-              <th scope="col">{t('formFields.conflict.mine')}</th>
-              <th scope="col">{t('formFields.conflict.theirs')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {fields.map(({ key, name, mine, theirs }) => (
-              <tr key={key}>
-                <th scope="row">{name}</th>
-                <td>{mine === null ? <span className="quiet">{t('formFields.conflict.untouched')}</span> : mine || '—'}</td>
-                <td>{theirs || '—'}</td>
+      {/* Only this part scrolls, so that the buttons stay visible. The keyboard needs the tab stop to scroll it. */}
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
+      <div className="conflict-changes" tabIndex={0}>
+        <p>
+          <b>{t('formFields.conflict.title')}</b>{' '}
+          {t(`formFields.conflict.${mustChoose ? 'choose' : fields.length > 0 ? 'separate' : 'same'}`)}
+        </p>
+        {fields.length > 0 && (
+          <table aria-label={t('formFields.conflict.title')}>
+            <thead>
+              <tr>
+                <th scope="col">{t('formFields.conflict.field')}</th>
+                <th scope="col">{t('formFields.conflict.mine')}</th>
+                <th scope="col">{t('formFields.conflict.theirs')}</th>
               </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
+            </thead>
+            <tbody>
+              {fields.map(({ key, name, mine, theirs }) => (
+                <tr key={key}>
+                  <th scope="row">{name}</th>
+                  <td data-label={t('formFields.conflict.mine')}>
+                    {mine === null ? <span className="quiet">{t('formFields.conflict.untouched')}</span> : mine || '—'}
+                  </td>
+                  <td data-label={t('formFields.conflict.theirs')}>{theirs || '—'}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        )}
+      </div>
       <div className="conflict-choices">
         <button type="button" className="button outline" onClick={onKeepMine}>
           {t(`formFields.conflict.${mustChoose ? 'keepMine' : 'merge'}`)}
