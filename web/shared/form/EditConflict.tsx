@@ -3,12 +3,26 @@ import { type ReactNode, useState } from 'react'
 import type { Problem } from '../client.ts'
 import { translate, useT } from '../i18n.ts'
 import { type Edit, optionLabel, type Question } from '../questions.ts'
-import { ConflictTable } from './ConflictTable.tsx'
-import { listTheirChanges, mergeEdits } from './mergeEdits.ts'
+import { type ConflictRow, ConflictTable } from './ConflictTable.tsx'
+import { type Edits, listTheirChanges, mergeEdits } from './mergeEdits.ts'
+
+/** A field whose parts are compared and merged one by one. See `byRow`. */
+export interface MergedField<Field> {
+  listChanges(edits: Edits<Field>): ConflictRow[]
+  merge(edits: Edits<Field>, winner: 'mine' | 'theirs'): Field
+}
+
+const isMerged = (field: unknown): field is MergedField<unknown> => typeof field === 'object' && field !== null && 'merge' in field
 
 /** How a conflict names each field: by its question, a label, or a label with a function that words a value. */
 export type ConflictLabels<Value> = {
-  readonly [Name in keyof Value]?: Question<Value> | string | { label: string; format: (value: Value[Name]) => string } | false | undefined
+  readonly [Name in keyof Value]?:
+    | Question<Value>
+    | string
+    | { label: string; format: (value: Value[Name]) => string }
+    | MergedField<Value[Name]>
+    | false
+    | undefined
 }
 
 /** Words a value without help from its field. An object is shown by its name, title and text. */
@@ -48,11 +62,13 @@ export function EditConflict<Value extends object>({ edit, labels, problem, chil
   if (problem?.code !== 'STALE_VERSION' || versionIn(edit.value) === versionIn(edit.saved)) return children
   const edits = { base: edit.base, mine: edit.value, theirs: edit.saved }
   const changes = listTheirChanges(edits)
-  const rows = changes.flatMap(({ key, isMineToo }) => {
+  const editsOf = (key: keyof Value) => ({ base: edits.base?.[key], mine: edits.mine[key], theirs: edits.theirs[key] })
+  const rows = changes.flatMap(({ key, isMineToo }): ConflictRow[] => {
     const field = labels[key]
     if (!field) return []
+    if (isMerged(field)) return field.listChanges(editsOf(key)).map((row) => ({ ...row, key: `${key}.${row.key}` }))
     const format = (values: Value) => formatField(field, values[key])
-    const name = typeof field === 'string' ? field : field.label
+    const name = typeof field === 'string' ? field : (field as { label: string }).label
     return [{ key, name, mine: isMineToo ? format(edits.mine) : null, theirs: format(edits.theirs) }]
   })
   const unlabelled = changes.filter(({ key }) => !labels[key])
@@ -64,7 +80,12 @@ export function EditConflict<Value extends object>({ edit, labels, problem, chil
     theirs: changed,
   }
   const resolve = (winner: 'mine' | 'theirs') => {
-    edit.rebase(mergeEdits(edits, winner), edit.saved)
+    const merged = mergeEdits(edits, winner)
+    for (const { key } of changes) {
+      const field = labels[key]
+      if (isMerged(field)) Object.assign(merged, { [key]: field.merge(editsOf(key), winner) })
+    }
+    edit.rebase(merged, edit.saved)
     setResolved(problem)
   }
   return (

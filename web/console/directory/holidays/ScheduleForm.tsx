@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { putHolidaySchedule } from '#contract/directory/holidays'
 import { type HolidaySchedule, holidayScheduleProblems, parseHolidayNotice } from '#rules'
 import { EditConflict } from '../../../shared/form/EditConflict.tsx'
+import { byRow } from '../../../shared/form/mergeRows.ts'
 import { type TranslationKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { refreshInstallation } from '../../../shared/installation.ts'
 import { useAction } from '../../../shared/query.ts'
@@ -32,11 +33,12 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
   const { year, source, holidays, workdays } = draft
   const labels = {
     source: t('holidays.source'),
-    holidays: {
-      label: t('holidays.daysOff'),
-      format: (list: Holidays) => list.map(({ name, from, until }) => `${name} ${from} – ${until}`).join('\n'),
-    },
-    workdays: t('holidays.workdays'),
+    holidays: byRow<Holidays[number]>(
+      t('holidays.daysOff'),
+      [({ from }) => from, ({ name }) => name],
+      ({ name, from, until }) => `${name} ${from} – ${until}`,
+    ),
+    workdays: byRow<string>(t('holidays.workdays'), [String], String),
   }
   const isComplete = [source, ...holidays.flatMap(({ name, from, until }) => [name, from, until]), ...workdays].every(
     (value) => value.trim() !== '',

@@ -6,6 +6,7 @@ import type { z } from 'zod'
 import { getRssFeed } from '#contract/media/news'
 import { listOwnChannels, putOwnChannels } from '#contract/media/newsEditing'
 import { newId } from '../../../shared/device.ts'
+import { byRow } from '../../../shared/form/mergeRows.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { createRowEditor } from '../../../shared/questions.ts'
@@ -64,10 +65,9 @@ function OwnChannelsForm({ organisationId, saved, version }: { organisationId: s
       draft={draft}
       fields={[]}
       conflictLabels={{
-        channels: {
-          label: t('newsroom.channels.own'),
-          format: (list) => list.map(({ name, isHidden }) => (isHidden ? `${name} · ${t('newsroom.channels.hide')}` : name)).join('\n'),
-        },
+        channels: byRow<(typeof channels)[number]>(t('newsroom.channels.own'), [({ id }) => id], ({ name, isHidden }) =>
+          isHidden ? `${name} · ${t('newsroom.channels.hide')}` : name,
+        ),
       }}
       ready={draft.changed}
       action={action}
