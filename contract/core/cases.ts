@@ -31,6 +31,8 @@ const StepInput = z.strictObject({
   answers: Answers.default({}),
   /** The number of entries that the caller saw. Prevents an office from acting on a case that has changed since. */
   seen: Version,
+  /** Also checks `seen` for an applicant: the step fails with STALE_VERSION if a later entry has replaced an answer of its form. */
+  checkSeen: z.boolean().optional(),
 })
 
 const Entry = z.object({

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { listTheirChanges, mergeEdits } from './mergeEdits.ts'
+import { listTheirChanges, mergeEdits, versionToSend } from './mergeEdits.ts'
 
 const base = { name: '一组', phone: '1', hours: '上午', note: '', version: 1 }
 const mine = { ...base, name: '我的', hours: '下午', note: '相同' }
@@ -22,4 +22,10 @@ test.each([
 test('without a base, the winner’s values are taken whole', () => {
   expect(mergeEdits({ base: undefined, mine, theirs }, 'mine')).toEqual({ ...mine, version: 2 })
   expect(mergeEdits({ base: undefined, mine, theirs }, 'theirs')).toEqual(theirs)
+})
+
+test('the stored version is sent only if no stored value of the form has changed', () => {
+  expect(versionToSend({ base, value: mine, saved: { ...base, version: 2 } })).toBe(2)
+  expect(versionToSend({ base, value: mine, saved: theirs })).toBe(1)
+  expect(versionToSend({ base: undefined, value: mine, saved: { ...base, version: 2 } })).toBe(1)
 })

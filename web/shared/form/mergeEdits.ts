@@ -1,5 +1,6 @@
 /** Compares a user's unsaved edit with the values that another user has saved meanwhile. */
 import { same } from '#contract/portal/merge'
+import type { Edit } from '../questions.ts'
 
 export interface Edits<Value> {
   /** The values that both started from. If they are unknown, every difference counts as a change by both. */
@@ -25,4 +26,16 @@ export function mergeEdits<Value extends object>(edits: Edits<Value>, winner: 'm
   const { base, mine, theirs } = edits
   const kept = keysOf(edits).filter((key) => hasChanged(base, mine, key) && (winner === 'mine' || !hasChanged(base, theirs, key)))
   return { ...theirs, ...Object.fromEntries(kept.map((key) => [key, mine[key]])) }
+}
+
+/**
+ * Returns the version to send for a form that edits one part of a record: the stored version while none of the form's stored values
+ * has changed. Do not use it if the version also guards data outside the form, such as a password or the text that the user approves.
+ */
+export function versionToSend<Value extends { version: number }>({
+  base,
+  value,
+  saved,
+}: Pick<Edit<Value>, 'base' | 'value' | 'saved'>): number {
+  return base !== undefined && same({ ...base, version: 0 }, { ...saved, version: 0 }) ? saved.version : value.version
 }

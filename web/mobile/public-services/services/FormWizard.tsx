@@ -33,6 +33,8 @@ interface FormWizardProps {
   answered?: string | undefined
   /** The subject, shown on the first page and the review page. */
   lead?: string | undefined
+  /** Wraps the error message, to show an edit conflict in its place. */
+  renderError?: (message: ReactNode) => ReactNode
   /** Rendered at the top of the starting page. */
   children?: ReactNode
 }
@@ -54,6 +56,7 @@ export function FormWizard({
   begin,
   answered,
   lead,
+  renderError = (message) => message,
   children,
 }: FormWizardProps) {
   const t = useT()
@@ -141,7 +144,7 @@ export function FormWizard({
       {lead !== undefined && (pageIndex === 0 || page === 'check') && <p className="lead">{lead}</p>}
       {(pageIndex === 0 || page === begin) && <PurposeNotice procedure={guide.code} fields={Object.values(form)} />}
       {(pageIndex === 0 || page === begin) && children}
-      <ErrorMessage problem={problem === editedProblem ? null : problem} />
+      {renderError(<ErrorMessage problem={problem === editedProblem ? null : problem} />)}
       {page === 'place' && place !== undefined && (
         <section className="card">
           <AreaSearch

@@ -1,9 +1,18 @@
 /** Form for a case step, with the office's latest reply above it. A repeated step is prefilled with the earlier values. */
 import { type ReactNode, useState } from 'react'
-import type { Answers } from '#procedures'
-import { formatCaseAnswers, type CaseDetail, formOf, type Guide, prefillFromEntries } from '../../../shared/core/cases/caseAnswers.ts'
+import { type Answers, isEmpty } from '#procedures'
+import {
+  formatCaseAnswer,
+  formatCaseAnswers,
+  type CaseDetail,
+  formOf,
+  type Guide,
+  prefillFromEntries,
+} from '../../../shared/core/cases/caseAnswers.ts'
 import type { Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
+import { EditConflict } from '../../../shared/form/EditConflict.tsx'
+import { versionToSend } from '../../../shared/form/mergeEdits.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { Facts } from '../../ui/Facts.tsx'
 import { LatestReply } from './LatestReply.tsx'
@@ -17,7 +26,7 @@ interface StepFormProps {
   busy: boolean
   problem: Problem | null
   /** Submits the step. Throws if the server rejects it. */
-  take: (entryId: string, body: { step: string; answers: Record<string, unknown>; seen: number }) => Promise<unknown>
+  take: (entryId: string, body: { step: string; answers: Record<string, unknown>; seen: number; checkSeen?: boolean }) => Promise<unknown>
   onDone: () => void
   /** The stored draft. `onKeep` saves it. */
   kept?: Answers | null
@@ -26,11 +35,42 @@ interface StepFormProps {
   summary?: ReactNode
 }
 
+/** Answers, with the number of entries that they were read from. */
+type Versioned = Answers & { version: number }
+
+/** A prefilled form's draft also keeps the answers that it started from, to find a conflict when the draft is sent later. */
+type StepDraft = Answers & { $base?: Versioned }
+
 export function StepForm({ whole, guide, step, back, busy, problem, take, onDone, kept, onKeep, summary }: StepFormProps) {
   const t = useT()
   const localize = useLocalize()
   const { form = null, again = false, words } = whole.steps.find((one) => one.step === step) ?? {}
-  const [answers, setAnswers] = useState<Answers>(() => kept ?? (again ? prefillFromEntries(guide, whole.entries, form) : {}))
+  const prefilled = again ? prefillFromEntries(guide, whole.entries, form) : {}
+  const saved: Versioned = { ...prefilled, version: whole.entries.length }
+  const [{ $base: base = saved, ...answers }, setDraft] = useState<StepDraft>(() => ({
+    ...(again && { $base: saved }),
+    ...(kept ?? prefilled),
+  }))
+  function update(next: Answers, nextBase = base) {
+    const draft = again ? { ...next, $base: nextBase } : next
+    setDraft(draft)
+    onKeep?.(draft)
+  }
+  const edit = {
+    value: { ...answers, version: base.version } as Versioned,
+    base,
+    saved,
+    rebase: ({ version: _version, ...next }: Versioned, nextBase: Versioned) => update(next, nextBase),
+  }
+  const labels = Object.fromEntries(
+    Object.entries(formOf(guide, form)).map(([key, field]) => [
+      key,
+      {
+        label: localize(field.short ?? field.words),
+        format: (value: unknown) => (isEmpty(value) ? '' : formatCaseAnswer(field, value, localize)),
+      },
+    ]),
+  )
   const [entryId] = useState(newId)
   // Choose the starting page once, so that it does not change while the user types.
   const [begin] = useState(Object.keys(answers).length === 0 ? undefined : ('check' as const))
@@ -41,17 +81,19 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
       form={form}
       back={back}
       answers={answers}
-      onChange={(next) => {
-        setAnswers(next)
-        onKeep?.(next)
-      }}
+      onChange={update}
       begin={begin}
       act={t('mobile.services.sendAgain')}
       busy={busy}
       problem={problem}
+      renderError={(message) => (
+        <EditConflict edit={edit} labels={labels} problem={problem}>
+          {message}
+        </EditConflict>
+      )}
       onSend={async (sent) => {
         try {
-          await take(entryId, { step, answers: sent, seen: whole.entries.length })
+          await take(entryId, { step, answers: sent, seen: versionToSend(edit), ...(again && { checkSeen: true }) })
           onKeep?.(null)
           onDone()
         } catch {

@@ -72,6 +72,10 @@ export function redactForReader(detail: CaseDetail, { sides }: Pick<CaseReader, 
   return { ...detail, rows: rows.map((row, n) => (n > 0 && isHidden(row) ? { ...row, answers: {} } : row)) }
 }
 
+/** Checks whether an entry after the first `seen` has a form with one of these fields. An empty field also replaces the earlier answer. */
+const isAnsweredSince = ({ defined, rows }: CaseDetail, fields: readonly string[], seen: number): boolean =>
+  rows.slice(seen).some(({ step }) => fields.some((key) => Object.hasOwn(defined.forms[defined.steps[step]?.form ?? ''] ?? {}, key)))
+
 /**
  * Validates and applies a user's step. Repeating an entry id is idempotent.
  * @param node the acting office, or null for the applicant
@@ -82,7 +86,7 @@ export async function performStep(
   detail: CaseDetail,
   reader: CaseReader,
   entryId: string,
-  { step, answers, seen }: Step,
+  { step, answers, seen, checkSeen }: Step,
   node: Node | null,
 ): Promise<CaseDetail> {
   const stepDefinition = detail.defined.steps[step]
@@ -100,8 +104,7 @@ export async function performStep(
   const side =
     allowedSides.find((one) => !detail.rows.some((row) => row.step === step && row.side === one)) ?? allowedSides[0] ?? sides[0] ?? ''
   await assertStepAllowed(ctx, detail, { step, side })
-  // An office must have seen all entries, except other departments' parallel steps. Applicants only add to their own case, and are not
-  // checked.
+  // An office must have seen all entries, except other departments' parallel steps.
   const isParallel = (row: CaseDetail['rows'][number]) =>
     row.side !== side && (row.step === step || (stepDefinition?.each === true && list(stepDefinition.by).includes(row.side)))
   // Automatic entries that keep the state do not invalidate a step that a worker took offline.
@@ -109,6 +112,8 @@ export async function performStep(
     detail.defined.sides[row.side] === 'machine' && detail.defined.steps[row.step]?.to === 'same'
   if (node !== null && !detail.rows.slice(seen).every((row) => isParallel(row) || isInformational(row)))
     throw new DomainError('STALE_VERSION')
+  // Released programs send any `seen` for an applicant, so a prefilled form must ask for the check.
+  if (checkSeen === true && isAnsweredSince(detail, Object.keys(form), seen)) throw new DomainError('STALE_VERSION')
   assertValidAnswers(detail.defined, side, form, answers, today, detail.life.answers)
   assertDatesSinceOpening(form, answers, detail.openedOn)
   if (node === null) assertNoCounterOnlyFields(form, answers)
