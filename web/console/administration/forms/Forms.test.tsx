@@ -1,13 +1,13 @@
 /** Reworded fields and edit conflicts in the console's form pages. */
 import { screen } from '@testing-library/dom'
 import { expect, test } from 'vitest'
-import { putReply } from '#contract/administration/forms'
+import { getReply, putReply } from '#contract/administration/forms'
 import type { FormDesign } from '#procedures'
 import { designOf, publish, replyTo, saveDraft } from '../../../../server/test/drivers/forms.ts'
 import { type Desk, deskOf } from '../../../../server/test/fixtures/offices.ts'
 import { demoId } from '#modules/directory/organisations'
 import texts from '../../../shared/i18n/zh/console.json'
-import { click, press, setUpPages, textsOf } from '../../../test/renderPages.tsx'
+import { click, fill, press, setUpPages, textsOf } from '../../../test/renderPages.tsx'
 import { Console } from '../../Console.tsx'
 import { features } from '../../features.ts'
 import { registerFeatures } from '../../ui/navigation.ts'
@@ -49,4 +49,30 @@ test('the reply list and the reply show an earlier answer with the words that it
   expect(textsOf('td')).toEqual(expect.arrayContaining(['2', '30（旧版本：面积（亩））']))
   await click(earlier)
   await expect.poll(() => textsOf('.printed-reply dl > div')).toEqual(['金额（元）500', '面积（亩）30'])
+})
+
+test('a correction is merged with the one that a colleague sent meanwhile', async () => {
+  const office = await signInOffice()
+  const { id } = await publish(office, designIn('元', '亩'))
+  const { params, body } = replyTo(id, { amount: 1, area: 1 })
+  const { revision } = await office.person.call(putReply, { params, body })
+  await render(`/console/forms?view=sent&reply=${params.replyId}`, user)
+  await press('修改后重新提交')
+  await fill(/金额/, '2')
+  await office.person.call(putReply, { params, body: { ...body, revision, answers: { amount: 1, area: 3 } } })
+  await press(/^(loading ?)?提 ?交$/)
+  await expect.poll(() => textsOf('.conflict tbody tr')).toEqual(['面积未修改3'])
+  await press('合并，继续编辑')
+  await press(/^(loading ?)?提 ?交$/)
+  await expect.poll(async () => (await office.person.call(getReply, { params })).answers).toEqual({ amount: 2, area: 3 })
+})
+
+test('a correction names the answers that it empties because their meaning changed', async () => {
+  const office = await signInOffice()
+  const { id } = await publish(office, designIn('元', '亩'))
+  const reply = await office.person.call(putReply, replyTo(id, { amount: 500, area: 30 }))
+  await publish(office, designIn('万元', '亩'), { formId: id })
+  await render(`/console/forms?view=sent&reply=${reply.id}`, user)
+  await press('修改后重新提交')
+  await expect.poll(() => textsOf('.printed-reply .note p').at(-1)).toBe('以下字段或其选项、表格列的含义已变，请重新填写：金额（万元）')
 })

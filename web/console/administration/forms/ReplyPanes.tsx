@@ -14,14 +14,17 @@ import {
   toCorrectionTarget,
   toRenderedForm,
 } from '../../../shared/administration/forms/forms.ts'
+import { ReplyConflict } from '../../../shared/administration/forms/ReplyConflict.tsx'
+import { readReplyDraft, toReplyDraft } from '../../../shared/administration/forms/replyDraft.ts'
 import { ReplyAnswers, ReplyStatus } from '../../../shared/administration/forms/ReplyView.tsx'
+import { UpgradeNote } from '../../../shared/administration/forms/UpgradeNote.tsx'
 import { type AttachmentStore, AttachmentStoreContext, uploadAttachment } from '../../../shared/core/cases/useFileUpload.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { CaseForm } from '../../core/cases/CaseForm.tsx'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
-import { newIdFor } from '../../ui/field/draft.ts'
+import { newIdFor, useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
@@ -31,11 +34,18 @@ const attachmentStore: AttachmentStore = { accept: `image/*,${documentExtensions
 
 function ReplyForm({ target, onSent, ...rest }: { target: ReplyTarget; onSent: () => void; onClose?: () => void }): ReactElement {
   const t = useT()
-  const { id: replyId, formId, version, organisationId, revision, design } = target
-  const { run, busy, problem } = useAction(putReply)
-  async function send(answers: Answers, clearDraft: () => void): Promise<void> {
-    await run({ params: { replyId }, body: { formId, version, organisationId, revision, answers } })
-    clearDraft()
+  const { id: replyId, formId, version, organisationId, design } = target
+  const { run, busy, problem, reset } = useAction(putReply)
+  const draft = useDraft(`case.${replyId}`, toReplyDraft(target.answers, target))
+  const { answers: typed, base } = readReplyDraft(draft.value, target)
+  const hasConflict = problem?.code === 'STALE_VERSION' && base.revision !== target.revision
+  function continueWith(merged: Answers): void {
+    draft.set(merged)
+    reset()
+  }
+  async function send(answers: Answers): Promise<void> {
+    await run({ params: { replyId }, body: { formId, version, organisationId, revision: base.revision, answers } })
+    draft.clear()
     onSent()
   }
   return (
@@ -45,10 +55,11 @@ function ReplyForm({ target, onSent, ...rest }: { target: ReplyTarget; onSent: (
         form={toRenderedForm(design)}
         name={replyId}
         act={t('officeForms.submit')}
-        before={target.answers}
+        edit={draft}
         busy={busy}
-        problem={problem}
-        onSend={(answers, clear) => void send(answers, clear).catch(() => {})}
+        problem={hasConflict ? null : problem}
+        last={hasConflict && <ReplyConflict target={target} answers={typed} base={base} problem={problem} onMerged={continueWith} />}
+        onSend={(answers) => void send(answers).catch(() => {})}
       />
     </AttachmentStoreContext>
   )
@@ -97,7 +108,7 @@ export function ReplyPane({ replyId, isPublisher = false }: { replyId: string; i
         <div className="stack printed-reply">
           <h3>{reply.title}</h3>
           <ReplyStatus reply={reply} />
-          {mode === 'editing' && reply.upgrade && <p className="note">{t('officeForms.upgraded', { version: reply.upgrade.version })}</p>}
+          {mode === 'editing' && <UpgradeNote reply={reply} />}
           {mode === 'editing' ? (
             <ReplyForm target={toCorrectionTarget(reply)} onSent={finish} onClose={finish} />
           ) : (

@@ -3,6 +3,7 @@ import { Link, Redirect } from 'wouter'
 import { getReply, listMyForms, withdrawReply } from '#contract/administration/forms'
 import { fillPath, type Reply, toCorrectionTarget } from '../../../shared/administration/forms/forms.ts'
 import { ReplyAnswers, ReplyStatus } from '../../../shared/administration/forms/ReplyView.tsx'
+import { UpgradeNote } from '../../../shared/administration/forms/UpgradeNote.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
@@ -52,7 +53,7 @@ function ReceivedReply({ replyId, wasCorrectionRejected }: { replyId: string; wa
         {(reply) => (
           <>
             <ReplyStatus reply={reply} />
-            {isEditing && reply.upgrade && <p className="note">{t('officeForms.upgraded', { version: reply.upgrade.version })}</p>}
+            {isEditing && <UpgradeNote reply={reply} />}
             {isEditing && reply.mayEdit ? (
               <ReplyForm target={toCorrectionTarget(reply)} draftName={replyId} onSent={stopEditing} onClose={stopEditing} />
             ) : (
