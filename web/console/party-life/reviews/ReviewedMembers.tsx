@@ -1,17 +1,19 @@
 /** Table of the reviewed members: progress, votes from peers and the public, and grade. Paper votes are entered here. */
 import { Button } from 'antd'
 import { useState } from 'react'
-import { grades, putTallies } from '#contract/party-life/reviews'
+import { getReview, grades, putTallies } from '#contract/party-life/reviews'
+import { call } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useAction } from '../../../shared/query.ts'
+import { useAsyncAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { DataTable } from '../../ui/list/DataTable.tsx'
 import { useReviewedColumns } from './columns.tsx'
-import { formatVotes, type Grade, noVotes, type Review, type ReviewedMember, type Votes } from './review.ts'
+import { type Grade, noVotes, type Review, type ReviewedMember, type Votes } from './review.ts'
 import { EditConflict } from '../../../shared/form/EditConflict.tsx'
+import { versionToSend } from '../../../shared/form/mergeEdits.ts'
 import { useFormValues } from '../../../shared/questions.ts'
 
 interface ReviewedMembersProps {
@@ -66,22 +68,28 @@ const toTallyValues = ({ massVoters, version, people }: Review): TallyValues => 
 function TallyForm({ review, onClose }: { review: Review; onClose: () => void }) {
   const t = useT()
   const toast = useToast()
-  const { run, busy, problem } = useAction(putTallies)
+  const { run, busy, problem } = useAsyncAction((send: () => Promise<Review>) => send())
   const edit = useFormValues(toTallyValues(review))
-  const { massVoters, version } = edit.value
+  const { massVoters } = edit.value
   const { organisationId, year } = review
   // Users cannot enter the votes about themselves.
   const ownMemberId = useSession().me.member?.memberId
   const people = review.people.filter(({ memberId }) => memberId !== ownMemberId)
   const isCounted = review.state === 'OPINION' && (review.ballots ?? 0) > 0
   const votesOf = (memberId: string, kind: VoteKind): Votes => edit.value[`${kind}.${memberId}`] ?? noVotes()
+  const format = (votes: Votes = noVotes()) => grades.map((grade) => `${t(grades.words[grade])} ${votes[grade]}`).join('\n')
   const rowLabels = review.people.flatMap(({ memberId, name }) =>
-    voteKinds.map((kind) => [`${kind}.${memberId}`, { label: `${name} ${t(`console.reviews.${kind}`)}`, format: formatVotes }] as const),
+    voteKinds.map((kind) => [`${kind}.${memberId}`, { label: `${name} ${t(`console.reviews.${kind}`)}`, format }] as const),
   )
 
   async function save() {
     const rows = people.map(({ memberId }) => ({ memberId, paper: votesOf(memberId, 'paper'), masses: votesOf(memberId, 'masses') }))
-    await run({ params: { organisationId, year }, body: { massVoters, rows, version } })
+    const params = { organisationId, year }
+    await run(async () => {
+      // A tick in the preparation list also raises the review's version, and the page may not have loaded it yet.
+      const saved = toTallyValues(await call(getReview, { params }))
+      return call(putTallies, { params, body: { massVoters, rows, version: versionToSend({ ...edit, saved }) } })
+    })
     toast(t('console.reviews.saved'))
     onClose()
   }
