@@ -62,7 +62,7 @@ export function EditConflict<Value extends object>({ edit, labels, problem, chil
   if (problem?.code !== 'STALE_VERSION' || versionIn(edit.value) === versionIn(edit.saved)) return children
   const edits = { base: edit.base, mine: edit.value, theirs: edit.saved }
   const changes = listTheirChanges(edits)
-  const editsOf = (key: keyof Value) => ({ base: edits.base?.[key], mine: edits.mine[key], theirs: edits.theirs[key] })
+  const editsOf = (key: keyof Value & string) => ({ base: edits.base?.[key], mine: edits.mine[key], theirs: edits.theirs[key] })
   const rows = changes.flatMap(({ key, isMineToo }): ConflictRow[] => {
     const field = labels[key]
     if (!field) return []
