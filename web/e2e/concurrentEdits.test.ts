@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { BodyIn } from '#contract/operation'
 import { getGathering, putGathering } from '#contract/party-life/meetings'
+import { getPlanBasis, putSeries } from '#contract/party-life/plans'
 import { demoId } from '#modules/directory/organisations'
 import { addDays, dayOf } from '#rules'
 import { type Person, signInByName } from '../../server/test/harness/person.ts'
@@ -125,4 +126,26 @@ test('the phone plan form merges changes that others made while it was open', as
   await triggerRefetch(phone, id)
   await phone.getByRole('button', { name: '保存', exact: true }).click()
   await expect.poll(now).toMatchObject({ title: '修上段水渠', place: '村委会' })
+})
+
+test('in large-text mode a long conflict fits the phone, and its values use the full width', async () => {
+  const secretary = await signInByName(site.app, '李阿普', 'BRANCH_SECRETARY')
+  const [series] = (await secretary.call(getPlanBasis, { params: { organisationId }, query: {} })).series
+  if (series === undefined) throw new Error('the demo branch has a series')
+  const phone = await site.openAs('李阿普', '/year/series')
+  await phone.setViewportSize({ width: 390, height: 844 })
+  await phone.getByRole('button', { name: '修改', exact: true }).first().click()
+  await phone.evaluate(() => document.documentElement.setAttribute('data-elder', 'yes'))
+  await phone.getByLabel('地点').fill('隔界村党群服务中心二楼党员活动室')
+  const { id: seriesId, ...stored } = series
+  const body = { ...stored, title: '边境党日', months: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11], minutes: 75, place: '金水河村委会一楼大会议室' }
+  await secretary.call(putSeries, { params: { organisationId, seriesId }, body })
+  await phone.getByRole('button', { name: '保存', exact: true }).click()
+  const conflict = phone.locator('.conflict')
+  expect((await conflict.boundingBox())?.y).toBeGreaterThan(100)
+  const lastValue = conflict.locator('td').last()
+  await lastValue.scrollIntoViewIfNeeded()
+  expect((await lastValue.boundingBox())?.width).toBeGreaterThan(280)
+  expect(await a11yViolations(phone)).toEqual([])
+  await saveScreenshot(phone, 'phone-long-conflict')
 })
