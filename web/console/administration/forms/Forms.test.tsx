@@ -1,9 +1,9 @@
 /** Reworded fields and edit conflicts in the console's form pages. */
 import { screen } from '@testing-library/dom'
 import { expect, test } from 'vitest'
-import { getReply, putReply } from '#contract/administration/forms'
+import { getForm, getReply, putReply } from '#contract/administration/forms'
 import type { FormDesign } from '#procedures'
-import { designOf, publish, replyTo, saveDraft } from '../../../../server/test/drivers/forms.ts'
+import { designOf, publish, replyTo, saveDraft, visitsField } from '../../../../server/test/drivers/forms.ts'
 import { type Desk, deskOf } from '../../../../server/test/fixtures/offices.ts'
 import { demoId } from '#modules/directory/organisations'
 import texts from '../../../shared/i18n/zh/console.json'
@@ -75,4 +75,28 @@ test('a correction names the answers that it empties because their meaning chang
   await render(`/console/forms?view=sent&reply=${reply.id}`, user)
   await press('修改后重新提交')
   await expect.poll(() => textsOf('.printed-reply .note p').at(-1)).toBe('以下字段或其选项、表格列的含义已变，请重新填写：金额（万元）')
+})
+
+test('the designer shows a colleague’s changes and merges them by field', async () => {
+  const office = await signInOffice()
+  const first = designIn('元', '亩')
+  const { params } = await saveDraft(office, first)
+  await render(`/console/forms?design=${params.formId}`, user)
+  await fill('表单名称', '我的名称')
+  await click(await screen.findByRole('button', { name: /面积/ }))
+  await fill('字段名称', '耕地面积')
+  const kept = first.fields.slice(1)
+  await saveDraft(office, { ...first, description: '同事的说明', fields: [...kept, visitsField] }, params.formId)
+  await press(/保存草稿/)
+  await expect.poll(() => textsOf('.conflict tbody td:last-child')).toEqual(['同事的说明', '已删除', '走访户数（数字、必填、允许小数）'])
+  expect(textsOf('.conflict tbody th').join()).toContain('金额（元）')
+  await press('合并，继续编辑')
+  await press(/保存草稿/)
+  await screen.findByText('草稿已保存')
+  expect((await office.person.call(getForm, { params })).design).toEqual({
+    ...first,
+    title: '我的名称',
+    description: '同事的说明',
+    fields: [{ ...kept[0], label: '耕地面积' }, visitsField],
+  })
 })

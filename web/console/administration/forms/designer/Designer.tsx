@@ -6,12 +6,14 @@ import { flushSync } from 'react-dom'
 import { Link } from 'wouter'
 import { checkDesign, type DesignFault, type DesignField, designLimits, type FormDesign } from '#procedures'
 import { scrollToError } from '../../../../shared/focus.ts'
+import { EditConflict } from '../../../../shared/form/EditConflict.tsx'
 import { useT } from '../../../../shared/i18n.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { useSaveKey } from '../../../ui/field/keyboard.ts'
 import { RowButtons } from '../../../ui/field/RowButtons.tsx'
 import { type OfficeForm, resultsPath } from '../officeForm.ts'
 import { PhonePreview } from '../PhonePreview.tsx'
+import { getConflictLabels } from './conflictLabels.ts'
 import { FieldList, FieldPalette } from './FieldList.tsx'
 import { FieldProperties } from './FieldProperties.tsx'
 import { copyField, createField, type ErrorAt } from './fields.ts'
@@ -63,7 +65,7 @@ export function Designer({ form }: { form: OfficeForm }): ReactElement {
   const errorAt: ErrorAt = (path) => faults.filter((fault) => fault.path === path).map(({ sentence }) => t(sentence))[0]
 
   /** After a failure, the form is loaded again, which reveals a colleague's newer draft. */
-  const save = (onSaved?: () => void, revision?: number): void => void draft.save(revision).then(onSaved, () => queries.invalidateQueries())
+  const save = (onSaved?: () => void): void => void draft.save().then(onSaved, () => queries.invalidateQueries())
   useSaveKey(root, () => draft.busy || save())
   useUndoKeys(draft)
 
@@ -132,17 +134,9 @@ export function Designer({ form }: { form: OfficeForm }): ReactElement {
           </Button>
         </span>
       </div>
-      {draft.problem?.code === 'STALE_VERSION' ? (
-        <div className="refusal buttons" role="alert">
-          {t('formDesigner.conflict')}
-          <Button onClick={draft.discard}>{t('formDesigner.takeTheirs')}</Button>
-          <Button disabled={form.revision === draft.revision} onClick={() => save(undefined, form.revision)}>
-            {t('formDesigner.keepMine')}
-          </Button>
-        </div>
-      ) : (
+      <EditConflict edit={draft.edit} labels={getConflictLabels([...form.design.fields, ...fields])} problem={draft.problem}>
         <FormError problem={draft.problem} />
-      )}
+      </EditConflict>
       <div className="designer-columns">
         <div className="card">
           <FieldPalette

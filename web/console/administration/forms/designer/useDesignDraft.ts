@@ -3,15 +3,30 @@ import { putForm } from '#contract/administration/forms'
 import type { FormDesign } from '#procedures'
 import type { Problem } from '../../../../shared/client.ts'
 import { useAction } from '../../../../shared/query.ts'
+import type { Edit } from '../../../../shared/questions.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { type OfficeForm, useFormParams } from '../officeForm.ts'
 
 const maxUndoSteps = 100
 
+interface StoredDraft {
+  design: FormDesign
+  revision: number
+}
+type VersionedDesign = FormDesign & { version: number }
+
+/** The fields come last, so that a conflict lists them after the settings. */
+const toVersioned = ({ design: { fields, ...settings }, revision }: StoredDraft): VersionedDesign => ({
+  ...settings,
+  fields,
+  version: revision,
+})
+const toStored = ({ version, ...design }: VersionedDesign): StoredDraft => ({ design, revision: version })
+
 export interface DesignDraft {
   design: FormDesign
-  /** The stored revision on which the edits are based. */
-  revision: number
+  /** For `EditConflict`. Its `version` is the stored revision on which the edits are based. */
+  edit: Omit<Edit<VersionedDesign>, 'change'>
   isUnsaved: boolean
   change: (part: Partial<FormDesign>) => void
   /** Undefined when there is no such step. */
@@ -19,11 +34,8 @@ export interface DesignDraft {
   redo: (() => void) | undefined
   /** Returns to the saved design. This can be undone. */
   discard: () => void
-  /**
-   * @param revision the stored revision to overwrite; by default the one on which the edits are based
-   * @throws Problem
-   */
-  save: (revision?: number) => Promise<void>
+  /** @throws Problem */
+  save: () => Promise<void>
   busy: boolean
   problem: Problem | null
 }
@@ -31,8 +43,8 @@ export interface DesignDraft {
 /** The design being edited, with undo. Unsaved edits survive a reload or a visit to another page, and closing the tab asks first. */
 export function useDesignDraft(form: OfficeForm): DesignDraft {
   const params = useFormParams(form.id)
-  const draft = useDraft<{ design: FormDesign; revision: number }>(`design ${form.id}`, { design: form.design, revision: form.revision })
-  const { design } = draft.value
+  const draft = useDraft<StoredDraft>(`design ${form.id}`, { design: form.design, revision: form.revision })
+  const { design, revision } = draft.value
   const { run, busy, problem, reset } = useAction(putForm)
   const [{ past, future, input }, setHistory] = useState<{ past: FormDesign[]; future: FormDesign[]; input?: Element | null }>({
     past: [],
@@ -58,7 +70,16 @@ export function useDesignDraft(form: OfficeForm): DesignDraft {
     design,
     busy,
     problem,
-    revision: draft.value.revision,
+    edit: {
+      value: toVersioned(draft.value),
+      base: draft.base && toVersioned(draft.base),
+      saved: toVersioned(draft.saved),
+      rebase(value, base) {
+        draft.rebase(toStored(value), toStored(base))
+        // The earlier steps lack the colleague's changes, so undoing would remove them.
+        setHistory({ past: [], future: [] })
+      },
+    },
     isUnsaved: draft.changed,
     change(part) {
       recordStep()
@@ -71,7 +92,7 @@ export function useDesignDraft(form: OfficeForm): DesignDraft {
       draft.clear()
       reset()
     },
-    async save(revision = draft.value.revision) {
+    async save() {
       if (!draft.changed) return
       const saved = await run({ params, body: { design, revision } })
       // Edits made during the request stay, based on the new revision.
@@ -81,6 +102,7 @@ export function useDesignDraft(form: OfficeForm): DesignDraft {
         return { revision: saved.revision }
       })
       if (latest === design) draft.clear()
+      else draft.rebase({ design: latest, revision: saved.revision }, { design, revision: saved.revision })
     },
   }
 }
