@@ -60,6 +60,10 @@ describe.each(chineseFiles)('translations of %s', (file) => {
     expect(differ).toEqual([])
   })
 
+  test('have no placeholder in single braces, which would show as typed', () => {
+    expect([...zh, ...en].filter(([, text]) => /(?<!\{)\{\w+\}(?!\})/.test(text))).toEqual([])
+  })
+
   test('are not empty and are in the right language', () => {
     expect([...zh, ...en].filter(([, text]) => text.trim() === '')).toEqual([])
     const chineseInEnglish = [...en].filter(([key, text]) => /\p{Script=Han}/u.test(text) && !/[Nn]ame|language/i.test(key))
