@@ -51,7 +51,6 @@ function TableAnswer({ field, rows }: { field: Field<CompiledCondition>; rows: A
 
 /** Without `replyId`, the reply is not on the server yet, and its attachments are only named. */
 export function ReplyAnswers({ design, answers, replyId }: { design: FormDesign; answers: Answers; replyId?: string }): ReactElement {
-  const t = useT()
   function renderAnswer(field: Field<CompiledCondition>, value: unknown): ReactElement | string {
     if (field.type === 'table' && Array.isArray(value)) return <TableAnswer field={field} rows={value as Answers[]} />
     if (field.type === 'files' && value !== undefined && replyId !== undefined)
