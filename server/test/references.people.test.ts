@@ -188,6 +188,16 @@ test('a dead secretary cannot act or get another post, and the committee gets th
   expect(JSON.stringify(await admin.refusal(grantPost, { params, body: post }))).toContain('已登记去世')
 })
 
+test('a dead member who never had an account gets no post', async () => {
+  const [identity, phone, { organisationId }] = [nextIdentity('邓有才'), '19900008811', secretary]
+  const member = memberBody({ name: '邓有才', identityNumber: identity.identityNumber, bornOn: '1941-01-02', phone })
+  await secretary.person.call(putMember, { params: { organisationId, memberId: randomUUID() }, body: member })
+  await certifyDeath(identity)
+  const admin = await testApp.signIn('SECURITY_ADMIN', '省委')
+  const body = { name: '邓有才', phone, role: 'RECORDER' as const, from: today, until: null }
+  expect(JSON.stringify(await admin.refusal(grantPost, { params: { organisationId, postId: randomUUID() }, body }))).toContain('已登记去世')
+})
+
 test('closing an account withdraws its wish', async () => {
   const { person } = await addMember('李老根')
   const [wish, params] = [await publishWish(person), { requestId: randomUUID() }]

@@ -1,5 +1,6 @@
 /** A post stays when an agency records its holder's death, because only a security administrator can end or hand over every post. */
 import { isOffice, roleNames } from '#contract/roles'
+import { selectDeathIds } from '#modules/directory/persons'
 import { type Context, type PersonReference, personReference, sql, validationError } from '#platform'
 
 export const postHolderReference: PersonReference = personReference({
@@ -17,9 +18,13 @@ export const postHolderReference: PersonReference = personReference({
   }),
 })
 
-/** @throws DomainError INVALID if the account's holder is on record as dead */
-export async function assertLiving(ctx: Context, accountId: string): Promise<void> {
-  if ((await ctx.find(sql`select from platform.account where id = ${accountId} and is_deceased`)) === undefined) return
+/**
+ * @param memberId the grantee's member record, who may have had no account when they died
+ * @throws DomainError INVALID if the grantee is on record as dead
+ */
+export async function assertLiving(ctx: Context, accountId: string, memberId: string | null): Promise<void> {
+  const deathIds = selectDeathIds({ hashes: sql`'{}'::bytea[]`, ids: sql`${[accountId, memberId]}::uuid[]` })
+  if ((await ctx.find(deathIds)) === undefined) return
   throw validationError(
     'INVALID',
     'body.phone',
