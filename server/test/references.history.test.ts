@@ -39,12 +39,12 @@ async function findColumns(
   return found
 }
 
-/** Finds the columns that have one of the selected ids in their first rows, also inside an array or JSON. */
+/** Finds the columns that have one of the selected ids, also inside an array or JSON. */
 const findColumnsWith = (selectIds: RawBuilder<{ id: string }>): Promise<[string, string][]> =>
   transact(app.jobsPool, async (ctx) => {
     const known = new Set((await ctx.query(selectIds)).map(({ id }) => id))
     return findColumns(ctx, '{uuid,uuid[],jsonb}', async (values) =>
-      (await ctx.query(sql<{ value: string }>`${values} limit 200`)).some(({ value }) =>
+      (await ctx.query(values)).some(({ value }) =>
         value.match(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g)?.some((id) => known.has(id)),
       ),
     )

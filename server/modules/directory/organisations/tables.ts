@@ -30,7 +30,7 @@ export const tables: TableDefinition[] = [
     master: 'extranet',
     placement: 'reference',
     open: 'office holders are public',
-    references: { organisation_id: nodeHistory },
+    references: { organisation_id: nodeHistory, seats: personHandledBy('endSeats ends the seat of a member who leaves') },
   },
   {
     table: 'organisations.change',

@@ -28,6 +28,7 @@ export const tables: TableDefinition[] = [
       recorder_account_id: personHistory,
       confirmed_account_id: personHistory,
       hands: personHistory,
+      speeches: personHistory,
       host_id: chairReference,
     },
   },
