@@ -198,28 +198,32 @@ function emitApprovalEvent(
   auditWithAddress(ctx, operation.id, node.id, { county: node.county, rows: 0, detail })
 }
 
-/** Withdraws the caller's matching pending requests. @returns their count */
-async function withdrawMatching(ctx: Context, condition: RawBuilder<unknown>): Promise<number> {
+/** Ends the pending requests `t` that match. @param set SQL: the new state and its reason @returns their count */
+async function endRequests(
+  ctx: Context,
+  action: 'withdrawn' | 'refused',
+  set: RawBuilder<unknown>,
+  condition: RawBuilder<unknown>,
+): Promise<number> {
   const rows = await ctx.query(sql<Pick<Approval, 'id' | 'county' | 'nodeId' | 'path' | 'operation'>>`
-    update platform.agreement set state = 'WITHDRAWN', decided_at = ${ctx.now}
-    where account_id = ${ctx.account.id} and state = 'ASKED' and ${condition} returning id, county, node_id, path, operation`)
-  for (const { id, county, nodeId, path, operation } of rows) {
-    emitApprovalEvent(ctx, { id, node: { id: nodeId, path, county }, operation: { id: operation } }, 'withdrawn')
-  }
+    update platform.agreement t set ${set}, decided_at = ${ctx.now}
+    where state = 'ASKED' and ${condition} returning id, county, node_id, path, operation`)
+  for (const { id, county, nodeId, path, operation } of rows)
+    emitApprovalEvent(ctx, { id, node: { id: nodeId, path, county }, operation: { id: operation } }, action)
   return rows.length
 }
+
+/** Withdraws the caller's matching pending requests. @returns their count */
+const withdrawMatching = (ctx: Context, condition: RawBuilder<unknown>): Promise<number> =>
+  endRequests(ctx, 'withdrawn', sql`state = 'WITHDRAWN'`, sql`account_id = ${ctx.account.id} and ${condition}`)
 
 /**
  * Rejects pending requests that can no longer succeed. Their requesters are told.
  * @param condition SQL condition on the request `t`
+ * @returns their count
  */
-export async function rejectApprovals(ctx: Context, condition: RawBuilder<unknown>, reason: string): Promise<void> {
-  const rows = await ctx.query(sql<Pick<Approval, 'id' | 'county' | 'nodeId' | 'path' | 'operation'>>`
-    update platform.agreement t set state = 'REFUSED', decided_at = ${ctx.now}, reason = ${reason}
-    where state = 'ASKED' and good_until > ${ctx.now} and ${condition} returning id, county, node_id, path, operation`)
-  for (const { id, county, nodeId, path, operation } of rows)
-    emitApprovalEvent(ctx, { id, node: { id: nodeId, path, county }, operation: { id: operation } }, 'refused')
-}
+export const rejectApprovals = (ctx: Context, condition: RawBuilder<unknown>, reason: string): Promise<number> =>
+  endRequests(ctx, 'refused', sql`state = 'REFUSED', reason = ${reason}`, sql`good_until > ${ctx.now} and ${condition}`)
 
 const alreadyDecidedError = () =>
   domainError('NOT_FOUND', '该申请已处理，无法撤回。', 'This request has been processed and cannot be withdrawn.')

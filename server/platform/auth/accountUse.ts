@@ -1,6 +1,9 @@
 /** Whether an account is in use, and when it last was. The purge deletes sessions, and keeps their latest dates on the account. */
-import { isOffice, roleNames } from '#contract/roles'
+import { holds, isOffice, type Role, roleNames } from '#contract/roles'
 import { type RawBuilder, sql } from '../db/database.ts'
+
+/** The roles that approve the granting of posts. */
+export const approverRoles: Role[] = roleNames.filter((role) => holds(role, 'agree:post'))
 
 const personalRoles = sql.join(roleNames.filter((role) => !isOffice(role)).map((role) => sql.lit(role)))
 

@@ -1,12 +1,10 @@
 /** Keeps an installation able to grant posts: its top needs a security administrator and a second person who approves grants. */
-import { holds, type Role, roleNames } from '#contract/roles'
+import { holds, type Role } from '#contract/roles'
 import type { Post } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
 import type { Services } from '../module.ts'
-import { isAccountInUseSql } from './accountUse.ts'
-
-const approverRoles = roleNames.filter((role) => holds(role, 'agree:post'))
+import { approverRoles, isAccountInUseSql } from './accountUse.ts'
 
 type ApproverPost = { accountId: string; role: Role }
 

@@ -6,6 +6,7 @@ import { isCurrentPostSql, isUsablePostSql } from './accountUse.ts'
 
 /** SQL: ends a post immediately. The last day is inclusive, so it is set to yesterday. */
 export const endPostSql = sql`until_day = platform.today() - 1, from_day = least(from_day, platform.today() - 1)`
+
 /**
  * Accounts that can act in one of these roles at this node today.
  * @param options.includeSuspended also the suspended holders, for conflicts of interest and the two-person rule

@@ -26,7 +26,7 @@ export async function assertOncePerYear(
     const thisYear = sql`k.procedure = ${code} and k.id <> ${id} and extract(year from k.opened_on) = ${year}::int and k.state <> all(${withdrawn}::text[])`
     if ((await findCasesOfPerson(ctx, sql`${secrets.lookups('identity', identityNumber)}::bytea[]`, thisYear)).length === 0) return
     const zh = '每年限申请一次，该身份证号本年度已申请。'
-    throw validationError('INVALID', `body.answers.${field}`, zh, 'Once a year, and this year somebody with this number has applied.')
+    throw validationError('INVALID', `body.answers.${field}`, zh, 'Limited to once a year. This ID number has already been used this year.')
   }
   await advisoryLock(ctx, `once ${code} ${applicantId}`)
   const existing = await ctx.find(sql<{ number: string }>`

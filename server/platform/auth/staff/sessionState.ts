@@ -1,9 +1,9 @@
 /** Decides whether a session meets the sign-in policy. A session that does not has no staff posts, however it was opened. */
-import { holds, isOffice, roleNames } from '#contract/roles'
+import { isOffice, roleNames } from '#contract/roles'
 import type { Account, StaffSessionState, StaffSignInStep } from '../../db/caller.ts'
 import type { Context } from '../../db/context.ts'
 import { sql } from '../../db/database.ts'
-import { isCurrentPostSql } from '../accountUse.ts'
+import { approverRoles, isCurrentPostSql } from '../accountUse.ts'
 import { isAllowedAddress } from './networks.ts'
 
 /** SQL: is `p` a staff post? */
@@ -17,7 +17,7 @@ const passwordExpirySql = sql`a.password_accepted_at + make_interval(days => pol
 /** SQL: are the staff posts of account `a` suspended? Approvers of posts keep theirs on a death, or a wrong record could lock everyone out. */
 const isSuspendedSql = sql<boolean>`(a.suspended_at is not null or (a.is_deceased and not exists (
   select from platform.post p where p.account_id = a.id and ${isCurrentPostSql}
-    and p.role in (${sql.join(roleNames.filter((role) => holds(role, 'agree:post')).map((role) => sql.lit(role)))}))))`
+    and p.role in (${sql.join(approverRoles.map((role) => sql.lit(role)))}))))`
 
 /** SQL: the `StaffSessionState` of session `s` and account `a`; null while the policy is off. A suspension needs no policy. */
 export const staffSessionStateSql = sql<StaffSessionState | null>`(
