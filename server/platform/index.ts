@@ -31,6 +31,7 @@ export { afterCursor, timestampKey, pageBy, pageByOffset, pageOf } from './db/pa
 export { findFewIds } from './db/fewIds.ts'
 export { compileSql, openPool, type Pool, type RawBuilder, sql, withHooks } from './db/database.ts'
 export {
+  joinSentences,
   domainError,
   DomainError,
   type FieldProblem,
@@ -216,4 +217,4 @@ export {
   postHolder,
 } from './references/personDeclarations.ts'
 export { applyDepartures, endRecordsOfDeceased, isAffectedByDeathSql, listPersonRules } from './references/personRunner.ts'
-export { assertUnchanged, versionOf } from './db/versions.ts'
+export { assertUnchanged, assertVersion, versionOf } from './db/versions.ts'

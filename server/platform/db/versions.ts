@@ -18,6 +18,15 @@ function normalize(value: unknown): unknown {
  */
 export const versionOf = (values: unknown): number => hashOf(normalize(values)).readUIntBE(0, 6)
 
+/**
+ * Compares a version that the caller has already read under a lock.
+ * @param sent undefined if a released program sends none
+ * @throws DomainError STALE_VERSION
+ */
+export function assertVersion(stored: number, sent: number | undefined): void {
+  if (sent !== undefined && sent !== stored) throw new DomainError('STALE_VERSION')
+}
+
 interface Replacement<Values> {
   /** Names the stored values, such as `bounds ${areaCode}`. Requests with the same key run one after another. */
   key: string

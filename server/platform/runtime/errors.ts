@@ -5,6 +5,12 @@ export interface LocalizedText {
   en: string
 }
 
+/** Joins complete sentences into one text. */
+export const joinSentences = (sentences: readonly LocalizedText[]): LocalizedText => ({
+  zh: sentences.map(({ zh }) => zh).join(''),
+  en: sentences.map(({ en }) => en).join(' '),
+})
+
 /** An invalid field: a JSON path such as `body.plannedStart` and what to do about it. */
 export interface FieldProblem {
   path: string

@@ -1,7 +1,7 @@
 /** The column mapping that the user confirms: validates it, turns the file into chunks of rows, and starts the check. */
 import type { ImportDetail, ImportSheet, putImportMapping } from '#contract/administration/imports'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, type Services, sql, type RunInTransaction, validationError } from '#platform'
+import { type Context, DomainError, type Services, sql, type RunInTransaction, validationError, assertVersion } from '#platform'
 import { startStep } from './actions.ts'
 import { listChunks, maxChunkRows, readChunk, sealJson } from './chunks.ts'
 import type { ImportField } from './definition.ts'
@@ -141,7 +141,7 @@ export async function putMapping(within: RunInTransaction, services: Services, i
   const { version, definition, fields, sheets, ...stored } = await within(async (ctx) => {
     const opened = await open(ctx)
     const { record } = opened
-    if (body.version !== undefined && body.version !== record.version) throw new DomainError('STALE_VERSION')
+    assertVersion(record.version, body.version)
     const headerLines = body.sheets.map(({ headerLine }) => headerLine)
     const before = await withHeaders(ctx, secrets, opened, headerLines)
     const kind = definitions[record.kind]

@@ -11,7 +11,7 @@ import {
   checkIdempotency,
   sql,
   validationError,
-  DomainError,
+  assertVersion,
 } from '#platform'
 import { type IndicatorOverride, formatPoints } from '#rules'
 import type { SessionWithAssessment } from './sessions/lifecycle.ts'
@@ -93,6 +93,6 @@ export async function recordFinding(
   const earlier = (await listSessionFindings(ctx, session)).filter(({ code }) => code === body.code)
   if (earlier.some(({ byAppeal }) => byAppeal))
     throw domainError('WRONG_STATE', '本项已经申诉复核，不可修改。', 'This item was decided on appeal and cannot be changed.')
-  if (version !== undefined && version !== earlier.length) throw new DomainError('STALE_VERSION')
+  assertVersion(earlier.length, version)
   await addFinding(ctx, sitting, id, { ...body, byAppeal: false })
 }

@@ -17,11 +17,11 @@ import {
   validationError,
   defineSingleHook,
   type LocalizedText,
+  joinSentences,
 } from '#platform'
 import { dayOf } from '#rules'
 import type { OpenWork } from '#modules/directory/organisations'
 import { agencyId } from './seed.ts'
-import { joinSentences } from './areaChanges/plan.ts'
 
 type Input = BodyOf<typeof contract.closeAgency>
 

@@ -20,6 +20,8 @@ import {
   type LocalizedText,
   type Services,
   sql,
+  joinSentences,
+  assertVersion,
 } from '#platform'
 import { formatDayWithYear, dayOf } from '#rules'
 import { findOpenWork } from './hooks.ts'
@@ -103,7 +105,7 @@ async function prepareChange(
 
 function assertNoBlockers({ blockers }: ChangePlan): void {
   if (blockers.length === 0) return
-  const sentence = { zh: blockers.map((b) => b.zh).join(''), en: blockers.map((b) => b.en).join(' ') }
+  const sentence = joinSentences(blockers)
   throw new DomainError('CHANGE_NOT_POSSIBLE', { sentence })
 }
 
@@ -166,7 +168,7 @@ export async function applyChangeDocument(
   const recorded = () => ctx.get(sql<RecordedChange>`select ${recordColumns} from organisations.change c where c.id = ${changeId}`)
   if (checkIdempotency(before, {}, { contentHash }) !== undefined) return recorded()
   const { organisation, plan, workEffects } = await prepareChange(ctx, node, document)
-  if (document.version !== undefined && document.version !== organisation.version) throw new DomainError('STALE_VERSION')
+  assertVersion(organisation.version, document.version)
   assertNoBlockers(plan)
   if (services !== undefined && kindsNeedingApproval.includes(document.change.kind)) {
     const { id, path, county } = organisation
@@ -178,7 +180,7 @@ export async function applyChangeDocument(
       needs: 'agree:change',
       node: { id, path, county },
       about: { zh: `${document.documentNo}：${effects('zh').join('')}`, en: `${document.documentNo}: ${effects('en').join(' ')}` },
-      beside: { zh: notes.map(({ zh }) => zh).join(''), en: notes.map(({ en }) => en).join(' ') },
+      beside: joinSentences(notes),
       asked: { params: { organisationId: node.id, changeId }, body: document },
       matter: [id, document.documentNo, document.change.kind],
     })

@@ -19,8 +19,8 @@ import {
   notifyAll,
   validationError,
   assertUnchanged,
-  DomainError,
   versionOf,
+  assertVersion,
 } from '#platform'
 import { listBranchAccounts } from './accounts.ts'
 
@@ -138,7 +138,7 @@ export async function appointClerks(ctx: Context, branch: Node, { day, clerks, v
     throw validationError('INVALID', 'body.clerks', '请从本支部书记和记录人中选择。', 'Select the secretary or a recorder of this branch.')
   if (day === ledger.day && named.length === ledger.clerks.length && named.every(({ keeps }) => keeps)) return
   if (!ledger.arranges) throw notClerkError(ledger)
-  if (version !== undefined && version !== clerksVersionOf(ledger)) throw new DomainError('STALE_VERSION')
+  assertVersion(clerksVersionOf(ledger), version)
   await ctx.query(put('dues.book', ['county', 'organisationId'], { county: branch.county, organisationId: branch.id, day, clerks }))
   ctx.happened('dues.clerks.named', branch, branch.id)
   const names = named.map(({ name }) => name)

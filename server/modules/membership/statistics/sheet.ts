@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { nationalItems, type putRosterSheet } from '#contract/membership/national'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { domainError, type Context, DomainError, type Node, type LocalizedText, type Services } from '#platform'
+import { domainError, type Context, DomainError, type Node, type LocalizedText, type Services, joinSentences } from '#platform'
 import { findContradictions } from '#rules'
 import { formatItemNames, formatItemValue, findIdentityNumberProblem, parseRosterSheet, type SheetRow, type RosterValues } from './cells.ts'
 import {
@@ -46,7 +46,7 @@ async function addMember(
     en: 'A member has the same name and date of birth but a different number, so a separate record is created. If they are the same person, check the number first.',
   }
   const warnings = [...(alike.length > 0 ? [sameNameWarning] : []), ...findContradictions(values).map(({ message }) => message)]
-  const why = { zh: warnings.map(({ zh }) => zh).join(''), en: warnings.map(({ en }) => en).join(' ') }
+  const why = joinSentences(warnings)
   return { verdict: 'added', why: warnings.length > 0 ? why : null }
 }
 

@@ -1,7 +1,7 @@
 /** A member's encrypted review documents (self-assessment, organisation's opinion, amendments) and the feedback letter built from them. */
 import type { z } from 'zod'
 import type { amendedFields, Letter } from '#contract/party-life/reviews'
-import { type Context, DomainError, type Node, type Secrets, sql, versionOf } from '#platform'
+import { type Context, DomainError, type Node, type Secrets, sql, versionOf, assertVersion } from '#platform'
 import { gradeDisclaimer, minVotesToShow } from '#rules'
 import {
   type Grade,
@@ -51,7 +51,7 @@ export async function putSelfAssessment(
   const before = decryptAssessment(secrets, person)
   if (before.text === assessment.text && before.ownGrade === assessment.ownGrade) return
   assertStepAllowed('assess', review.state)
-  if (version !== undefined && version !== versionOf(before)) throw new DomainError('STALE_VERSION')
+  assertVersion(versionOf(before), version)
   const sealed = assessment.text.trim() === '' && assessment.ownGrade === null ? null : secrets.seal(JSON.stringify(assessment))
   await ctx.query(
     sql`update reviews.person set assessment_sealed = ${sealed}, version = version + 1 where ${ofReview(review)} and member_id = ${memberId}`,

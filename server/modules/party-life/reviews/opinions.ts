@@ -15,10 +15,10 @@ import {
   retractNotifications,
   notifyAll,
   validationError,
+  assertVersion,
 } from '#platform'
 import { dayOf } from '#rules'
 import { type ReviewAmendment, decryptOpinion } from './documents.ts'
-import { checkVersion } from './prepare.ts'
 import { ofReview, listReviewedMembers, getReviewedMember, quotaOf, type StoredReview, type StoredPerson, loadReview } from './read.ts'
 import { assertStepAllowed } from './states.ts'
 import { notOnRosterError } from './steps.ts'
@@ -99,7 +99,7 @@ export async function completeReview(
   const review = await loadReview(ctx, branch, year, true)
   if (review.state === 'CLOSED' && version < review.version) return
   assertStepAllowed('close', review.state)
-  checkVersion(review, version)
+  assertVersion(review.version, version)
   const people = await listReviewedMembers(ctx, review)
   const lacking = people.filter(isOpinionMissing)
   if (lacking.length > 0) {

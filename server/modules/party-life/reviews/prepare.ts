@@ -3,11 +3,11 @@ import type { BodyOf } from '#contract/operation'
 import type { putPreparation } from '#contract/party-life/reviews'
 import { listConfirmedSegments } from '#modules/party-life/meetings'
 import { type RosterMember, rosterOf } from '#modules/directory/members'
-import { type Context, DomainError, type Node, put, sql, validationError } from '#platform'
+import { type Context, DomainError, type Node, put, sql, validationError, assertVersion } from '#platform'
 import { addMonths, dayOf } from '#rules'
 import { setUpBox } from './ballotBox.ts'
 import type { BallotStore } from './ballotStore.ts'
-import { findReview, ofReview, type StoredReview, loadReview } from './read.ts'
+import { findReview, ofReview, loadReview } from './read.ts'
 import { assertStepAllowed } from './states.ts'
 import { notifyReviewedMembers } from './notifications.ts'
 
@@ -37,7 +37,7 @@ export async function prepareReview(
   const before = await findReview(ctx, branch, year, true)
   if (before?.gatheringId === gatheringId) return
   if (before !== undefined) assertStepAllowed('prepare', before.state)
-  checkVersion(before ?? { version: 0 }, version)
+  assertVersion(before?.version ?? 0, version)
   if (gatheringId !== null) await assertReviewGathering(ctx, branch, year, gatheringId)
   await ctx.query(sql`
     insert into reviews.review (county, organisation_id, year, path, state, gathering_id)
@@ -89,7 +89,7 @@ export async function recordPreparationStep(
   const before = review.preparation[step]
   if ((before?.doneOn ?? null) === doneOn && (before?.note ?? '') === note) return
   assertStepAllowed('prepare', review.state)
-  checkVersion(review, version)
+  assertVersion(review.version, version)
   if (doneOn !== null && doneOn > dayOf(ctx.now))
     throw validationError('INVALID', 'body.doneOn', '完成日期不能晚于今天。', 'The completion date cannot be in the future.')
   await ctx.query(sql`
@@ -105,15 +105,10 @@ export async function openRatings(ctx: Context, store: BallotStore, branch: Node
   const review = await loadReview(ctx, branch, year, true)
   if (review.state === 'RATING' && version < review.version) return
   assertStepAllowed('open', review.state)
-  checkVersion(review, version)
+  assertVersion(review.version, version)
   const members = await snapshotRoster(ctx, branch, year)
   await ctx.query(sql`update reviews.review set state = 'RATING', version = version + 1 where ${ofReview(review)}`)
   await setUpBox(ctx, store, review)
   await notifyReviewedMembers(ctx, branch, year, members, 'opened')
   ctx.happened('reviews.review.opened', branch, branch.id, { data: { year } })
-}
-
-/** @param version undefined if a released program sends none */
-export function checkVersion(review: Pick<StoredReview, 'version'>, version: number | undefined): void {
-  if (version !== undefined && review.version !== version) throw new DomainError('STALE_VERSION')
 }

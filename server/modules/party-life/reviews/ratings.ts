@@ -1,11 +1,10 @@
 /** Enters paper tallies and counts the phone ballots. After the count, only totals remain. */
 import type { closeRatings, putTallies } from '#contract/party-life/reviews'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, type Node, sql, validationError } from '#platform'
+import { type Context, DomainError, type Node, sql, validationError, assertVersion } from '#platform'
 import { minBallotsToCount, citationOf } from '#rules'
 import { canBeCounted, closeBox, destroyBox, findBox, type LoadedBox, loadBox } from './ballotBox.ts'
 import type { BallotStore } from './ballotStore.ts'
-import { checkVersion } from './prepare.ts'
 import { noVotes, ofReview, listReviewedMembers, type StoredReview, type StoredPerson, loadReview, sumOf, type Votes } from './read.ts'
 import { assertStepAllowed } from './states.ts'
 import { notOnRosterError } from './steps.ts'
@@ -34,7 +33,7 @@ export async function enterTallies(
   })
   if (changed.length === 0 && massVoters === review.massVoters) return
   assertStepAllowed('tally', review.state)
-  checkVersion(review, version)
+  assertVersion(review.version, version)
   for (const [n, row] of rows.entries()) {
     const person = byId.get(row.memberId)
     if (person === undefined) throw notOnRosterError(`body.rows.${n}.memberId`)
@@ -125,7 +124,7 @@ export async function countRatings(
   const review = await loadReview(ctx, branch, year, true)
   if (review.state === 'OPINION' && version < review.version) return
   assertStepAllowed('count', review.state)
-  checkVersion(review, version)
+  assertVersion(review.version, version)
   const people = await listReviewedMembers(ctx, review)
   const { ballots, votes } = withoutPhones
     ? await discardPhoneBallots(ctx, store, branch, review)

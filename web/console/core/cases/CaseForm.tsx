@@ -12,7 +12,7 @@ import { useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useSaveKey } from '../../ui/field/keyboard.ts'
 import { ProcedureField } from './ProcedureField.tsx'
-import { formatCaseAnswer } from '../../../shared/core/cases/caseAnswers.ts'
+import { toConflictLabels } from '../../../shared/core/cases/caseAnswers.ts'
 import type { Edit } from '../../../shared/questions.ts'
 
 interface CaseFormProps {
@@ -67,15 +67,7 @@ export function CaseForm({
   useSaveKey(formRef, () => busy || formRef.current?.requestSubmit())
   const questions = getVisibleFields(form, answers)
   const faults = new Map(questions.map(([key, field]) => [key, validateAnswer(key, field, answers)]))
-  const labels = Object.fromEntries(
-    Object.entries(form).map(([key, field]) => [
-      key,
-      {
-        label: localize(field.short ?? field.words),
-        format: (answer: unknown) => ((answer ?? '') === '' ? '' : formatCaseAnswer(field, answer, localize)),
-      },
-    ]),
-  )
+  const labels = toConflictLabels(form, localize)
   function submit(event: FormEvent) {
     event.preventDefault()
     if (revealPendingUpload(event.currentTarget)) return

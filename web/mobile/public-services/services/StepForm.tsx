@@ -1,13 +1,13 @@
 /** Form for a case step, with the office's latest reply above it. A repeated step is prefilled with the earlier values. */
 import { type ReactNode, useState } from 'react'
-import { type Answers, isEmpty } from '#procedures'
+import type { Answers } from '#procedures'
 import {
-  formatCaseAnswer,
   formatCaseAnswers,
   type CaseDetail,
   formOf,
   type Guide,
   prefillFromEntries,
+  toConflictLabels,
 } from '../../../shared/core/cases/caseAnswers.ts'
 import type { Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
@@ -62,15 +62,7 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
     saved,
     rebase: ({ version: _version, ...next }: Versioned, nextBase: Versioned) => update(next, nextBase),
   }
-  const labels = Object.fromEntries(
-    Object.entries(formOf(guide, form)).map(([key, field]) => [
-      key,
-      {
-        label: localize(field.short ?? field.words),
-        format: (value: unknown) => (isEmpty(value) ? '' : formatCaseAnswer(field, value, localize)),
-      },
-    ]),
-  )
+  const labels = toConflictLabels(formOf(guide, form), localize)
   const [entryId] = useState(newId)
   // Choose the starting page once, so that it does not change while the user types.
   const [begin] = useState(Object.keys(answers).length === 0 ? undefined : ('check' as const))

@@ -24,6 +24,7 @@ import {
   type Person,
   roundSpot,
   extractSpots,
+  isEmpty,
 } from '#procedures'
 
 export type CaseDetail = z.output<typeof Case>
@@ -178,3 +179,18 @@ const secretAlphabet = '23456789ABCDEFGHJKMNPQRSTUVWXYZ'
 /** Generates the receipt code that grants access to a case. It is created on the device, and the server does not store it. */
 export const newSecret = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(10)), (byte) => secretAlphabet[byte % secretAlphabet.length]).join('')
+
+/** Names and words a form's answers for `EditConflict`. */
+export const toConflictLabels = (
+  form: Form<CompiledCondition>,
+  localize: Localize,
+): Record<string, { label: string; format: (value: unknown) => string }> =>
+  Object.fromEntries(
+    Object.entries(form).map(([key, field]) => [
+      key,
+      {
+        label: localize(field.short ?? field.words),
+        format: (value: unknown) => (isEmpty(value) ? '' : formatCaseAnswer(field, value, localize)),
+      },
+    ]),
+  )

@@ -18,6 +18,7 @@ import {
   notifyAll,
   update,
   assertUnchanged,
+  joinSentences,
 } from '#platform'
 import { drawReplacement } from '#rules'
 import { removeFromRoom } from '#modules/core/rooms'
@@ -187,17 +188,14 @@ async function notifyCounterpart(
     kind: 'assessments.recusal',
     title,
     body:
-      isOwn && messages.length > 0 ? joinMessages(messages) : { zh: `由${ctx.account.name}登记。`, en: `Recorded by ${ctx.account.name}.` },
+      isOwn && messages.length > 0
+        ? joinSentences(messages)
+        : { zh: `由${ctx.account.name}登记。`, en: `Recorded by ${ctx.account.name}.` },
     because: { zh: `${assessment.title}的专家组有变动。`, en: `The panels of ${schemeText(assessment.title).en} have changed.` },
     href: isOwn ? `/console/panels?assessment=${assessment.id}` : myAssessmentsPath,
     once: `assessments.recusal:${assessment.id}:${accountId}:${once}`,
   })
 }
-
-const joinMessages = (messages: LocalizedText[]): LocalizedText => ({
-  zh: messages.map(({ zh }) => zh).join(''),
-  en: messages.map(({ en }) => en).join(' '),
-})
 
 const hasScored = async (ctx: Context, unit: UnitSession, accountId: string): Promise<boolean> =>
   (await ctx.find(sql`select from assessments.score where ${matchesSeat(unit, accountId)} limit 1`)) !== undefined

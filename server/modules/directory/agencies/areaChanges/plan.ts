@@ -23,8 +23,3 @@ export interface AreaChangePlan extends OpenWork {
 
 /** Finds a module's unfinished work in an area that is about to be retired. Keyed by module name. */
 export const areaWorkHook = defineHook<(ctx: Context, area: { officeId: string }) => Promise<OpenWork>>('agencies.areaWork')
-
-export const joinSentences = (sentences: readonly LocalizedText[]): LocalizedText => ({
-  zh: sentences.map(({ zh }) => zh).join(''),
-  en: sentences.map(({ en }) => en).join(' '),
-})

@@ -4,7 +4,7 @@
  */
 import type { Lesson } from '#contract/education/timetable'
 import { type CaseDetail, readCaseUnrestricted } from '#modules/core/cases'
-import { type Context, type LocalizedText, notifyAll, type RawBuilder, sql } from '#platform'
+import { type Context, type LocalizedText, notifyAll, type RawBuilder, sql, joinSentences } from '#platform'
 import { isChosen } from '#procedures'
 import { addDays, momentOn } from '#rules'
 import { formatLessonTime, lessonColumns } from '../lessons/read.ts'
@@ -83,7 +83,7 @@ export async function notifyOfWarnings(ctx: Context, keys: Keys, detail: CaseDet
   await notifyAll(ctx, [ctx.account.id], {
     kind: 'training.classWarning',
     title: { zh: `请核实培训安排：${title}`, en: `Check the arrangements: ${title}` },
-    body: { zh: warnings.map(({ zh }) => zh).join(''), en: warnings.map(({ en }) => en).join(' ') },
+    body: joinSentences(warnings),
     because: { zh: '该培训班由您开设或修改。', en: 'You opened or edited this class.' },
     href: `/cases/${detail.id}?of=${detail.receivedBy}`,
     once: `class warning ${detail.id}:${detail.rows.length}`,
