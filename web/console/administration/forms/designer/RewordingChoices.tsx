@@ -14,8 +14,8 @@ interface RewordingChoicesProps {
 export function RewordingChoices({ rewordings, value, onChange }: RewordingChoicesProps): ReactElement {
   const t = useT()
   return (
-    <fieldset className="inset">
-      <legend>{t('formDesigner.reworded.title')}</legend>
+    <section className="inset" aria-label={t('formDesigner.reworded.title')}>
+      <b>{t('formDesigner.reworded.title')}</b>
       <p className="quiet">{t('formDesigner.reworded.hint')}</p>
       <Checkbox.Group
         className="stack"
@@ -26,6 +26,6 @@ export function RewordingChoices({ rewordings, value, onChange }: RewordingChoic
           label: [...within, t('formDesigner.reworded.item', { before, after })].join(' › '),
         }))}
       />
-    </fieldset>
+    </section>
   )
 }
