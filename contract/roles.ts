@@ -371,3 +371,6 @@ export const recordKeepers: readonly Role[] = roleNames.filter((role) => holds(r
 
 /** How many people's records an officer may read in a day. A person counts once for each page on which they appear. */
 export const maxPeoplePerDay = 5000
+
+/** Lists the officer roles that have a permission at their own organisation. */
+export const rolesWith = (permission: Permission): Role[] => roleNames.filter((role) => isOffice(role) && holds(role, permission, true))

@@ -61,6 +61,8 @@ export const Me = z.object({
       passwordExpiresAt: Moment.nullable(),
       /** The time of the newest unread alarm or call of the last 12 hours, so that a locked page can signal it. */
       alertAt: Moment.optional(),
+      /** The posts are `suspended` because the user is on record as dead. Only correcting that record restores them. */
+      isDeceased: z.literal(true).optional(),
     })
     .optional(),
   demo: z.boolean(),

@@ -113,6 +113,7 @@ export const wish = procedure({
       by: 'resident',
       to: 'WITHDRAWN',
       anytime: true,
+      onSideEnd: true,
     },
     die: { ...deathOfApplicant, from: ['POSTED', 'OPEN', 'UNCLAIMED', 'CLAIMED'], to: 'DROPPED' },
     drop: {

@@ -340,6 +340,8 @@ export interface Step<C = Condition> {
    * step, the office gets a warning and a task.
    */
   onDeath?: true
+  /** The platform takes this `anytime` step for its side when the applicant closes their account, or the organisation is dissolved. */
+  onSideEnd?: true
   /** The organisation has a task to take this `anytime` step while a member in its form has left its roster or lost their vote. */
   replacesMembers?: true
   /**

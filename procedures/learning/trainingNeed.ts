@@ -93,6 +93,7 @@ export const trainingNeed = procedure({
       by: 'unit',
       to: 'WITHDRAWN',
       anytime: true,
+      onSideEnd: true,
     },
   },
   whole: [],

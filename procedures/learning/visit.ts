@@ -165,6 +165,7 @@ const defineVisitProcedure = (visitor: Side, details: Pick<Procedure, 'code' | '
         by: 'visitor',
         to: 'WITHDRAWN',
         anytime: true,
+        onSideEnd: true,
       },
       remark: { words: { zh: '留言', en: 'Leave feedback' }, from: 'VISITED', by: 'visitor', to: 'DONE', form: 'remark', anytime: true },
       close: { words: { zh: '留言截止', en: 'Feedback closed' }, from: 'VISITED', by: 'machine', to: 'DONE' },

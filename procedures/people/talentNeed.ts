@@ -54,7 +54,14 @@ export const talentNeed = procedure({
     fill: { words: say('确认落实', 'Confirm as filled'), from: 'MATCHED', by: 'employer', to: 'FILLED', form: 'outcome' },
     askAgain: { words: say('申请重新推荐', 'Ask for others'), from: 'MATCHED', by: 'employer', to: 'FILED', form: 'reason', most: 5 },
     close: { words: say('终止推荐', 'Close unfilled'), from: 'FILED', by: 'office', to: 'UNFILLED', form: 'reason' },
-    withdraw: { words: say('撤回', 'Withdraw'), from: ['FILED', 'MATCHED'], by: 'employer', to: 'WITHDRAWN', anytime: true },
+    withdraw: {
+      words: say('撤回', 'Withdraw'),
+      from: ['FILED', 'MATCHED'],
+      by: 'employer',
+      to: 'WITHDRAWN',
+      anytime: true,
+      onSideEnd: true,
+    },
   },
   whole: [],
 })

@@ -65,7 +65,7 @@ export const homeVisit = procedure({
   steps: {
     visit: { words: say('登记上门情况', 'Record visit'), from: 'ASKED', by: 'agent', to: 'VISITED', form: 'note' },
     decline: { words: say('驳回预约', 'Decline'), from: 'ASKED', by: 'agent', to: 'DECLINED', form: 'reason', anytime: true },
-    withdraw: { words: say('取消预约', 'Cancel booking'), from: 'ASKED', by: 'citizen', to: 'WITHDRAWN', anytime: true },
+    withdraw: { words: say('取消预约', 'Cancel booking'), from: 'ASKED', by: 'citizen', to: 'WITHDRAWN', anytime: true, onSideEnd: true },
   },
   whole: [],
 })

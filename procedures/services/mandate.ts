@@ -100,7 +100,14 @@ export const mandate = procedure({
     takeOriginals: { words: say('收取原件', 'Collect originals'), by: 'agent', ...whileInForce, form: 'papers' },
     returnOriginals: { words: say('退还原件', 'Return originals'), by: 'agent', ...whileInForce, form: 'papers' },
     used: { words: say('代办事项', 'Agent action'), by: 'machine', ...whileInForce, form: 'used' },
-    revoke: { words: say('取消委托', 'Cancel authorisation'), from: ['ASKED', 'IN_FORCE'], by: 'citizen', to: 'ENDING', anytime: true },
+    revoke: {
+      words: say('取消委托', 'Cancel authorisation'),
+      from: ['ASKED', 'IN_FORCE'],
+      by: 'citizen',
+      to: 'ENDING',
+      anytime: true,
+      onSideEnd: true,
+    },
     // Source: 民法典 173.
     die: { ...deathOfApplicant, from: ['ASKED', 'IN_FORCE'], to: 'ENDING' },
     expire: { words: say('委托到期', 'Expired'), from: 'IN_FORCE', by: 'machine', to: 'ENDING' },

@@ -114,7 +114,14 @@ export const appointment = procedure({
       anytime: true,
     },
     die: { ...deathOfApplicant, from: bookedStates, to: 'WITHDRAWN' },
-    withdraw: { words: { zh: '取消预约', en: 'Cancel' }, from: bookedStates, by: 'resident', to: 'WITHDRAWN', anytime: true },
+    withdraw: {
+      words: { zh: '取消预约', en: 'Cancel' },
+      from: bookedStates,
+      by: 'resident',
+      to: 'WITHDRAWN',
+      anytime: true,
+      onSideEnd: true,
+    },
   },
   whole: [],
 })

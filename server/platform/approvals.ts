@@ -92,6 +92,14 @@ const staleApprovalError = () =>
     'The data has changed since this request was made. Reject it and ask for a new request.',
   )
 
+const formerRequesterError = () =>
+  new DomainError('NOT_ALLOWED', {
+    sentence: {
+      zh: '申请人已不在原岗位，请驳回，由现任人员重新提交。',
+      en: 'The requester no longer holds their role. Reject the request, and ask the current holder for a new one.',
+    },
+  })
+
 /** Approval covers the description, so a changed effect needs a new approval. Downloads are exempt: they always contain current data. */
 const hashOfRequest = ({ operation, asked, fetched, about }: ApprovalRequest): Buffer =>
   hashOf([operation.id, asked, fetched === true ? null : about])
@@ -298,13 +306,10 @@ export async function decideApproval(
   emitApprovalEvent(ctx, { id, node, operation: { id: approval.operation } }, agreed ? 'agreed' : 'refused')
   const operation = operations.find((one) => one.id === approval.operation)
   if (agreed && !approval.fetched && operation !== undefined) {
-    const { address, wasInScope = false, ...input } = JSON.parse(services.secrets.open(row.sealed)) as StoredInput
-    const requester = { ...(await loadRequester(ctx, services, approval, row.postId)), ...(address !== undefined && { address }) }
+    const { requester, input, hasLeftScope } = await loadRequest(ctx, services, { ...approval, ...row, path })
+    if (requester.post === null) throw formerRequesterError()
     // If the node has moved out of the requester's scope since, the operation runs in the approver's, with the requester's role.
-    const post =
-      wasInScope && requester.post !== null && !path.startsWith(requester.post.node.path)
-        ? { ...decidingPost, role: requester.post.role }
-        : requester.post
+    const post = hasLeftScope ? { ...decidingPost, role: requester.post.role } : requester.post
     await services.perform(ctx, operation, { ...requester, post }, input).catch((error: unknown) => {
       throw error instanceof DomainError && error.code === 'AGREEMENT_NEEDED' ? staleApprovalError() : error
     })
@@ -314,13 +319,20 @@ export async function decideApproval(
   return ctx.get(sql<Approval>`select ${columns} from platform.agreement where county = ${approval.county} and id = ${id}`)
 }
 
-/** The requester in their original post, if they still hold it. They re-authenticated when they made the request. */
-async function loadRequester(ctx: Context, { identity }: Services, { accountId, byName }: Approval, postId: string): Promise<Caller> {
+export type SealedRequest = Pick<Approval, 'accountId' | 'byName' | 'path'> & { postId: string; sealed: Buffer }
+
+/** Opens a request. Its requester has no post if they no longer hold the original one. They re-authenticated when they made the request. */
+export async function loadRequest(
+  ctx: Context,
+  { identity, secrets }: Services,
+  { accountId, byName, path, postId, sealed }: SealedRequest,
+): Promise<{ requester: Caller; input: OperationInput; hasLeftScope: boolean }> {
+  const { address, wasInScope = false, ...input } = JSON.parse(secrets.open(sealed)) as StoredInput
   const posts = await identity.usablePosts(ctx, accountId)
-  return onBehalfOf(
-    { id: accountId, name: byName, provenAt: ctx.now.toISOString(), posts },
-    posts.find((post) => post.id === postId) ?? null,
-  )
+  const post = posts.find(({ id }) => id === postId) ?? null
+  const requester = onBehalfOf({ id: accountId, name: byName, provenAt: ctx.now.toISOString(), posts }, post)
+  const hasLeftScope = wasInScope && post !== null && !path.startsWith(post.node.path)
+  return { requester: { ...requester, ...(address !== undefined && { address }) }, input, hasLeftScope }
 }
 
 /** The caller's requests in this post that are approved but not yet downloaded. @param operation the operation id */

@@ -6,10 +6,10 @@ export {
   listApproved,
   listApprovals,
   missingApproverHook,
-  rejectApprovals,
   requireApproval,
   withdrawApproval,
 } from './approvals.ts'
+export { isPendingApprovalSql, recheckApprovals } from './approvalRecheck.ts'
 export { isLastApprover, leavesSoleApprover, successorNoticeKey } from './auth/lastApprover.ts'
 export { requireRecentAuth } from './operations/authorize.ts'
 export { type Contributors, isContributorSql } from './operations/guards.ts'
@@ -81,7 +81,7 @@ export { hashOf, uuidFromHash } from './runtime/hash.ts'
 export { type App, type AppOptions, type GatewayParts, migrationFolders, createApp } from './app.ts'
 export { handleAuditedRead, consumeDailyQuota } from './operations/readQuota.ts'
 export { sessionCookie } from './http/requestIdentity.ts'
-export { findAccountsBySubject, createSessionToken, sessionDays } from './auth/identity.ts'
+export { findAccountsBySubject, createSessionToken, newPostHook, sessionDays } from './auth/identity.ts'
 export { endPosts, endPostsAt, listPostHolders, movePosts, movePostsAt, listPostSubjects } from './auth/posts.ts'
 export * from './auth/staff/index.ts'
 export { KnownDevice, knownDeviceCookie } from './auth/knownDevices.ts'
@@ -201,9 +201,18 @@ export {
   areaSetting,
   pastPath,
   type Reference,
+  type References,
   type ReferenceRule,
 } from './references/declarations.ts'
-export { applyChange, applyMove, countAffected, listReferences, listRules, movePathColumn } from './references/runner.ts'
+export {
+  applyChange,
+  applyMove,
+  countAffected,
+  countAffectedKinds,
+  listReferences,
+  listRules,
+  movePathColumn,
+} from './references/runner.ts'
 export {
   type AskRule,
   type Death,

@@ -10,9 +10,13 @@ import { listNotifications } from '#contract/portal/notifications'
 import { answerPrivacyRequest, putPrivacyRequest } from '#contract/portal/privacy'
 import { claimWish } from '#contract/public-services/partnerships'
 import { changeMemberStatus } from '#modules/directory/members'
-import { isAffectedByDeathSql, listPersonRules, notifyAll, sql, startBackfill } from '#platform'
+import { isAffectedByDeathSql, listPersonRules, notifyAll, sql, startBackfill, onBehalfOf } from '#platform'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
+import { putChange } from '#contract/directory/organisations'
+import { listAgreements } from '#contract/portal/agreements'
+import type { Role } from '#contract/roles'
+import { checkPostProposals } from '#modules/portal/identity'
 import { recordDeath } from './drivers/departures.ts'
 import { insertAnyRow } from './fixtures/anyRow.ts'
 import { type Desk, deskAt, deskOf, nodeAnswer, seedOffices } from './fixtures/offices.ts'
@@ -20,16 +24,24 @@ import { runJobToEnd, runQueuedJobs } from './harness/passTime.ts'
 import { smallTree } from './harness/tree.ts'
 import { memberBody } from './drivers/membership.ts'
 import { transactAsOwner } from '../archive/installation.ts'
+import { withApproval } from './drivers/approvals.ts'
 
 const [county, town, village] = ['532530', '532530102000', '532530102201']
 const today = dayOf(new Date())
+const spareBranches = [1, 2, 3, 4].map((n) => ({
+  name: `第${n}党支部`,
+  kind: 'BRANCH' as const,
+  above: '甲镇党委',
+  county,
+  areaCode: village,
+}))
 let testApp: TestApp
 let clerk: Desk, chief: Desk, station: Desk, community: Desk, secretary: Desk, housing: Desk
 
 beforeAll(async () => {
   // The placeholder rows emit no events, so the counters do not match them.
   testApp = await createTestApp(
-    [...smallTree, { name: '社区党委', kind: 'GRASSROOTS_COMMITTEE', above: '甲县委', county, areaCode: village }],
+    [...smallTree, { name: '社区党委', kind: 'GRASSROOTS_COMMITTEE', above: '甲县委', county, areaCode: village }, ...spareBranches],
     {
       spoilt: true,
     },
@@ -52,16 +64,17 @@ function nextIdentity(name: string) {
 }
 type Identity = ReturnType<typeof nextIdentity>
 
-async function addMember(name: string) {
+async function addMember(name: string, branch = '甲村党支部', officer = secretary) {
   const [identity, memberId] = [nextIdentity(name), randomUUID()]
   const body = memberBody({ name, identityNumber: identity.identityNumber, bornOn: '1941-01-02' })
-  await secretary.person.call(putMember, { params: { organisationId: secretary.organisationId, memberId }, body })
-  return { identity, memberId, person: await testApp.signIn('MEMBER', '甲村党支部', { name, memberId }) }
+  await officer.person.call(putMember, { params: { organisationId: testApp.node(branch).id, memberId }, body })
+  return { identity, memberId, person: await testApp.signIn('MEMBER', branch, { name, memberId }) }
 }
 
 async function settle(): Promise<void> {
   await testApp.catchUp()
   for (const module of ['persons', 'cases', 'certificates']) await runQueuedJobs(testApp.app, `${module}.applyDeath`)
+  for (const name of ['persons.refreshFollowUps', 'identity.recheckApprovals']) await runQueuedJobs(testApp.app, name)
   await testApp.catchUp()
 }
 
@@ -179,7 +192,7 @@ test('a dead secretary cannot act or get another post, and the committee gets th
   testApp.app.services.forget(officer.accountId)
 
   expect(await officer.refusal(listMembers, roster)).toMatchObject({ code: 'STAFF_SIGN_IN_NEEDED' })
-  expect(await officer.call(me)).toMatchObject({ staffSignIn: { step: 'suspended' } })
+  expect(await officer.call(me)).toMatchObject({ staffSignIn: { step: 'suspended', isDeceased: true } })
   expect(await deathTasks(committee)).toEqual(['核实盘金安是否已去世'])
   const phone = await testApp.inside((ctx) => testApp.app.services.identity.phoneOf(ctx, officer.accountId))
   const post = { name: '盘金安', phone, role: 'COMMITTEE_ADMIN' as const, from: today, until: null }
@@ -198,13 +211,116 @@ test('a dead member who never had an account gets no post', async () => {
   expect(JSON.stringify(await admin.refusal(grantPost, { params: { organisationId, postId: randomUUID() }, body }))).toContain('已登记去世')
 })
 
-test('closing an account withdraws its wish', async () => {
-  const { person } = await addMember('李老根')
-  const [wish, params] = [await publishWish(person), { requestId: randomUUID() }]
-  await person.call(putPrivacyRequest, { params, body: { kind: 'CLOSE_ACCOUNT', details: '' } })
+test('an account that is opened after the death is marked, and no way of granting gives it a post', async () => {
+  const [identity, phone, memberId, { organisationId }] = [nextIdentity('邓有福'), '19900008812', randomUUID(), secretary]
+  const body = memberBody({ name: '邓有福', identityNumber: identity.identityNumber, bornOn: '1941-01-02', phone })
+  await secretary.person.call(putMember, { params: { organisationId, memberId }, body })
+  await certifyDeath(identity)
+  const { services } = testApp.app
+  const accountId = await testApp.inside(async (ctx) => {
+    const id = await services.identity.ensureAccount(ctx, { id: randomUUID(), name: '邓有福', phone, subjectId: memberId })
+    await services.identity.putPost(ctx, { accountId: id, role: 'MEMBER', nodeId: organisationId })
+    return id
+  })
+  const post = { accountId, role: 'RECORDER' as const, nodeId: organisationId }
+  await expect(testApp.inside((ctx) => services.identity.putPost(ctx, post))).rejects.toMatchObject({ code: 'INVALID' })
+  const proposal = { node: testApp.node('甲村党支部'), role: post.role, name: '邓有福', phone }
+  const caller = onBehalfOf(
+    { id: randomUUID() },
+    { id: randomUUID(), role: 'SECURITY_ADMIN', node: testApp.node('省委'), from: today, until: null },
+  )
+  const [result] = await testApp.inside((ctx) => ctx.as(caller, (part) => checkPostProposals(part, services, [proposal])))
+  expect(result).toMatchObject({ outcome: 'failed', message: { zh: expect.stringContaining('已登记去世') } })
+  await settle()
+  expect(await testApp.inside((ctx) => ctx.get(sql`select is_deceased from platform.account where id = ${accountId}`))).toEqual({
+    isDeceased: true,
+  })
+})
+
+test('a member who is entered after their death is found the next night', async () => {
+  const identity = nextIdentity('邓有禄')
+  await certifyDeath(identity)
+  const body = memberBody({ name: '邓有禄', identityNumber: identity.identityNumber, bornOn: '1941-01-02' })
+  await secretary.person.call(putMember, { params: { organisationId: secretary.organisationId, memberId: randomUUID() }, body })
+  await runJobToEnd(testApp.app, 'persons.refreshFollowUps')
+  expect(await deathTasks(secretary)).toContain('核实邓有禄是否已去世')
+})
+
+test('a waiting request for a post ends when its holder dies', async () => {
+  const { identity, person } = await addMember('邓有寿')
+  const phone = await testApp.inside((ctx) => testApp.app.services.identity.phoneOf(ctx, person.accountId))
+  const admin = await testApp.signIn('SECURITY_ADMIN', '省委')
+  const body = { name: '邓有寿', phone, role: 'COMMITTEE_ADMIN' as const, from: today, until: null }
+  const params = { organisationId: testApp.node('甲镇党委').id, postId: randomUUID() }
+  expect(await admin.refusal(grantPost, { params, body })).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  await certifyDeath(identity)
+  expect((await admin.call(listAgreements)).mine).toMatchObject([{ state: 'REFUSED', reason: expect.stringContaining('已登记去世') }])
+})
+
+describe('the task to check a death', () => {
+  const deskIn = async (role: Role, name: string, who = {}) => deskOf(await testApp.signIn(role, name, who), testApp.node(name).id)
+
+  test('goes to the successor of a merged branch at once', async () => {
+    const [former, successor] = [await deskIn('BRANCH_SECRETARY', '第1党支部'), await deskIn('BRANCH_SECRETARY', '第2党支部')]
+    await certifyDeath((await addMember('盘有才', '第1党支部', former)).identity)
+    await endBranch('第1党支部', { kind: 'MERGE', into: successor.organisationId })
+    expect(await deathTasks(successor)).toEqual(['核实盘有才是否已去世'])
+  })
+
+  test('goes to the superior at once when the last officer dies too', async () => {
+    const committee = await deskIn('COMMITTEE_ADMIN', '甲镇党委')
+    const [member, officer] = [await addMember('盘有德', '第3党支部', committee), await addMember('盘书记', '第3党支部', committee)]
+    const post = { accountId: officer.person.accountId, role: 'BRANCH_SECRETARY' as const, nodeId: testApp.node('第3党支部').id }
+    await testApp.inside((ctx) => testApp.app.services.identity.putPost(ctx, post))
+    await certifyDeath(member.identity)
+    expect(await deathTasks(committee)).not.toContain('核实盘有德是否已去世')
+    await certifyDeath(officer.identity)
+    expect(await deathTasks(committee)).toContain('核实盘有德是否已去世')
+  })
+})
+
+async function endBranch(name: string, change: { kind: 'MERGE'; into: string } | { kind: 'DISSOLVE' }): Promise<void> {
+  const [author, approver] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('APPROVER', '省委')]
+  const body = { documentNo: `组${name}号`, decidedOn: today, effectiveOn: today, change }
+  const params = { organisationId: testApp.node(name).id, changeId: randomUUID() }
+  await withApproval(approver, () => author.call(putChange, { params, body }))
+  await settle()
+}
+
+test('a wish that a dissolved branch had claimed waits for its superior alone, however often it is checked', async () => {
+  const wish = await publishWish((await addMember('李老根')).person)
+  await housing.person.call(claimWish, claimOf(wish))
+  const branch = testApp.node('第4党支部')
+  // A branch can claim only under an agreement with the community, which this test does not need.
+  await testApp.inside((ctx) =>
+    ctx.query(
+      sql`update cases.turn set node_id = ${branch.id}, path = ${branch.path} where case_id = ${wish} and done_on is null and side = 'unit'`,
+    ),
+  )
+  await endBranch('第4党支部', { kind: 'DISSOLVE' })
+  for (let round = 0; round < 3; round++) {
+    await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = ${today} where id = ${wish}`))
+    await runJobToEnd(testApp.app, 'cases.keepTime')
+  }
+  const pending = await testApp.inside((ctx) => ctx.query(sql`select node_id from cases.turn where case_id = ${wish} and done_on is null`))
+  expect(pending).toEqual([{ nodeId: testApp.node('甲镇党委').id }])
+})
+
+test('closing an account withdraws its wish, its home visit and its mandate, as the request says', async () => {
+  const { person, identity } = await addMember('李老根')
+  const mandate = { applicant: identity, matters: ['CIVIL_AFFAIRS'], until: addDays(today, 60), house: '上塘9号' }
+  const ids = [
+    await publishWish(person),
+    await apply(person, 'mandate', mandate, village),
+    await apply(person, 'home-visit', { who: '李老根', house: '上塘9号', what: '办理社保卡' }, village),
+  ]
+  const params = { requestId: randomUUID() }
+  const { outcome } = await person.call(putPrivacyRequest, { params, body: { kind: 'CLOSE_ACCOUNT', details: '' } })
+  expect(outcome?.kept.filter(({ why }) => why.zh.includes('自动撤回'))).toHaveLength(3)
   await (await testApp.signIn('SECURITY_ADMIN', '省委')).call(answerPrivacyRequest, { params, body: { state: 'DONE', reply: '已注销' } })
-  expect((await housing.person.ask(claimWish, claimOf(wish))).status).toBeGreaterThanOrEqual(400)
-  expect(await testApp.inside((ctx) => ctx.get(sql`select state from cases.case where id = ${wish}`))).toEqual({ state: 'WITHDRAWN' })
+  expect((await housing.person.ask(claimWish, claimOf(ids[0] ?? ''))).status).toBeGreaterThanOrEqual(400)
+  const open = await testApp.inside((ctx) => ctx.query(sql`select from cases.case where id = any(${ids}::uuid[]) and closed_on is null`))
+  expect(open).toEqual([])
 })
 
 describe('a wrong record', () => {

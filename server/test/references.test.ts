@@ -16,9 +16,11 @@ import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listNotifications } from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
 import { closeUnusedAgency, findPlaces } from '#modules/directory/agencies'
-import { type ChangeKind, type Context, countAffected, listRules, type Node, sql } from '#platform'
+import { type ChangeKind, type Context, countAffected, listRules, type Node, sql, endPostsAt } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type TestApp, waitForOpenTransactions } from '#test-app'
+import { putStanding } from '#contract/directory/members'
+import { answerPrivacyRequest, listPrivacyRequests, putPrivacyRequest } from '#contract/portal/privacy'
 import { withApproval } from './drivers/approvals.ts'
 import { createTestCase } from './drivers/case.ts'
 import { designOf, publish, replyTo } from './drivers/forms.ts'
@@ -30,7 +32,7 @@ import { smallTree } from './harness/tree.ts'
 
 const county = '532530'
 const today = dayOf(new Date())
-const unusedNames = Array.from({ length: 28 }, (_, n) => `第${n}党支部`)
+const unusedNames = Array.from({ length: 42 }, (_, n) => `第${n}党支部`)
 let testApp: TestApp
 
 beforeAll(async () => {
@@ -64,7 +66,8 @@ async function commitChange({ id }: Node, change: Change): Promise<void> {
 
 async function settle(): Promise<void> {
   await testApp.catchUp()
-  await runQueuedJobs(testApp.app, 'forms.rerouteApproval')
+  for (const name of ['forms.rerouteApproval', 'forms.withdrawApproval', 'cases.withdrawForOwner', 'identity.recheckApprovals'])
+    await runQueuedJobs(testApp.app, name)
   for (const name of ['elections.endLapsed', 'cases.keepTime']) await runJobToEnd(testApp.app, name)
   await testApp.catchUp()
 }
@@ -82,6 +85,8 @@ const applyAgain = async (): Promise<void> => {
 /** Rules whose rows need a real case or member. The tests of their modules cover them. */
 const testedElsewhere: Readonly<Record<string, string>> = {
   'platform.agreement.node_id': 'the test of a waiting rename below',
+  'persons.follow_up.node_id': 'references.people.test.ts',
+  'cases.case.organisation_id': 'the test of a dissolved branch’s own cases below',
   'cases.case.about_id': 'agencies/closing.test.ts',
   'knowledge.question.organisation_id': 'knowledge.test.ts',
   'incidents.incident.desk_unit_id': 'the tests of incidents',
@@ -223,7 +228,96 @@ test('a merger ends a waiting rename, and tells who asked for it', async () => {
   await merge(branch, nextBranch())
   expect((await author.person.call(listAgreements)).mine).toMatchObject([{ state: 'REFUSED' }])
   const { items } = await author.person.call(listNotifications, { query: {} })
-  expect(items.map(({ title }) => title.zh)).toContainEqual(expect.stringContaining('已合并或撤销'))
+  expect(items.map(({ title }) => title.zh)).toContainEqual(expect.stringMatching(/申请自动终止.*已撤销/))
+})
+
+describe('a waiting request', () => {
+  const statesOf = async ({ person }: Desk) => (await person.call(listAgreements)).mine.map(({ state }) => state)
+  async function requestMerger(from: Node, into: Node): Promise<Desk> {
+    const author = await adminOf('甲县委', `申请人${from.id.slice(0, 4)}`)
+    const body = documentOf({ kind: 'MERGE' as const, into: into.id })
+    await author.person.refusal(putChange, { params: { organisationId: from.id, changeId: randomUUID() }, body })
+    return author
+  }
+
+  test('for a merger ends when its target ends, and stays when its target takes over another branch', async () => {
+    const [target, successor] = [nextBranch(), nextBranch()]
+    const authors = [await requestMerger(nextBranch(), target), await requestMerger(nextBranch(), successor)]
+    await merge(target, successor)
+    expect(await Promise.all(authors.map(statesOf))).toEqual([['REFUSED'], ['ASKED']])
+  })
+
+  test('of a merged branch’s secretary ends, and the preview says so', async () => {
+    const [from, into] = [nextBranch(), nextBranch()]
+    const [secretary, town] = [await secretaryOf(from), await adminOf('甲镇党委')]
+    const [memberId = ''] = await testApp.addMembers(from, 1)
+    const correction = { params: { organisationId: from.id, memberId }, body: { membership: 'TERMINATED' as const, reason: '录入有误' } }
+    expect(await secretary.person.refusal(putStanding, correction)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+    const body = documentOf({ kind: 'MERGE' as const, into: into.id })
+    const { effects } = await town.person.call(previewChange, { params: { organisationId: from.id }, body })
+    expect(effects.map(({ zh }) => zh).join()).toContain('1项申请待复核')
+    await merge(from, into)
+    expect((await secretary.person.call(listAgreements)).mine).toMatchObject([
+      { state: 'REFUSED', reason: expect.stringContaining('不在原岗位') },
+    ])
+  })
+
+  test('is renewed with the new name after a rename, and can be approved', async () => {
+    const branch = nextBranch()
+    const author = await requestMerger(nextBranch(), branch)
+    const approver = await adminOf('省委')
+    const { agreementId } = await requestRename(branch)
+    await approver.person.call(decideAgreement, { params: { agreementId }, body: { agreed: true } })
+    await settle()
+    const { mine } = await author.person.call(listAgreements)
+    expect(mine).toMatchObject([
+      { state: 'ASKED', about: { zh: expect.stringContaining(`${branch.id.slice(0, 4)}党支部`) } },
+      { state: 'WITHDRAWN' },
+    ])
+    const approval = { params: { agreementId: mine[0]?.id ?? '' }, body: { agreed: true } }
+    expect(await approver.person.call(decideAgreement, approval)).toMatchObject({ state: 'DONE' })
+    await settle()
+  })
+})
+
+test.each(['moves', 'is merged into one under another committee'])(
+  'a member’s correction of personal data goes to the new superior when the branch %s',
+  async (change) => {
+    const [branch, former, next] = [nextBranch(), await adminOf('甲镇党委'), await adminOf(change === 'moves' ? '乙镇党委' : '甲县委')]
+    const [memberId = ''] = await testApp.addMembers(branch, 1)
+    await testApp.inside((ctx) => endPostsAt(ctx, branch.id))
+    const params = { requestId: randomUUID() }
+    const member = await testApp.signIn('MEMBER', branch, { memberId })
+    await member.call(putPrivacyRequest, { params, body: { kind: 'CORRECT', details: '出生日期有误' } })
+    const isListed = async ({ person }: Desk) =>
+      (await person.call(listPrivacyRequests, { query: {} })).items.some(({ id }) => id === params.requestId)
+    expect(await isListed(former)).toBe(true)
+    const moved = change === 'moves' ? branch : nextBranch()
+    await commitChange(moved, { kind: 'MOVE', newParentId: next.organisationId })
+    await settle()
+    if (moved !== branch) await merge(branch, moved)
+    const answer = { params, body: { state: 'DONE' as const, reply: '已更正' } }
+    expect([await isListed(former), (await former.person.ask(answerPrivacyRequest, answer)).status]).toEqual([false, 404])
+    expect(await next.person.call(answerPrivacyRequest, answer)).toMatchObject({ state: 'DONE' })
+  },
+)
+
+test('a dissolution withdraws the branch’s own requests and its booked visit, as the preview says', async () => {
+  const [branch, town] = [nextBranch(), await adminOf('甲镇党委')]
+  const secretary = await secretaryOf(branch)
+  const form = await publish(town, designOf({ title: '请示', audience: 'ORGANISATIONS', repeatable: true, approvals: ['SUPERIOR'] }))
+  const [waiting, returned] = [replyTo(form.id, { visits: 1 }), replyTo(form.id, { visits: 2 })]
+  for (const reply of [waiting, returned]) await secretary.person.call(forms.putReply, reply)
+  await town.take(returned.params.replyId, 'return1', { reason: '请补充说明' })
+  const { caseId } = await testApp.inside((ctx) => createTestCase(ctx, testApp.app.services, branch, randomUUID()))
+  const body = documentOf({ kind: 'DISSOLVE' as const })
+  const { effects } = await town.person.call(previewChange, { params: { organisationId: branch.id }, body })
+  expect(effects.map(({ zh }) => zh).join('')).toMatch(/1件预约或申请（.+1件）将自动撤回.*2份未办结的请示或申请将终止/)
+  await commitChange(branch, { kind: 'DISSOLVE' })
+  await settle()
+  const ids = [waiting.params.replyId, returned.params.replyId, caseId]
+  const cases = await testApp.inside((ctx) => ctx.query(sql`select state from cases.case where id = any(${ids}::uuid[])`))
+  expect(cases).toEqual(ids.map(() => ({ state: 'WITHDRAWN' })))
 })
 
 test.each([['SUPERIOR', 'OWNER'] as const, ['OWN', 'SUPERIOR'] as const])(
@@ -349,7 +443,7 @@ test('after a dissolution, the superior follows an emergency whistle that the pr
   const caseId = await (await secretaryOf(branch)).open('whistle', answers)
   const body = documentOf({ kind: 'DISSOLVE' as const })
   const { effects } = await town.person.call(previewChange, { params: { organisationId: branch.id }, body })
-  expect(effects.map(({ zh }) => zh)).toContain('1件正由其他单位办理的事项将由上级跟进。')
+  expect(effects.map(({ zh }) => zh)).toContain('1件正由其他单位办理的事项（吹哨报到1件）将由上级跟进。')
   await commitChange(branch, { kind: 'DISSOLVE' })
   await settle()
   await housing.take(caseId, 'acknowledge')

@@ -11,8 +11,12 @@ import type { Secrets } from '../runtime/secrets.ts'
 import { applySignInPolicyOffline, isStaffPostSql, staffSessionStateSql } from './staff/sessionState.ts'
 import { isAccountEnabledSql, isCurrentPostSql, isUsablePostSql } from './accountUse.ts'
 import { endPostSql } from './posts.ts'
+import { defineSingleHook } from '../hooks/hook.ts'
 
 export const sessionDays = 180
+
+/** Called before `putPost` grants a new post. It refuses the post by throwing a DomainError. */
+export const newPostHook = defineSingleHook<(ctx: Context, accountId: string, role: Role) => Promise<void>>('platform.newPost')
 
 const sha256 = (text: string | Buffer) => digest('sha256', text, 'buffer')
 
@@ -319,10 +323,12 @@ export class Identity {
   /**
    * Grants a post, by default from today with the caller as grantor. An existing id is updated.
    * @returns its id
-   * @throws DomainError ID_TAKEN when the id belongs to another account or node
+   * @throws DomainError ID_TAKEN when the id belongs to another account or node; any error of `newPostHook`
    */
   async putPost(ctx: Context, input: PostInput): Promise<string> {
     const { id = randomUUID(), accountId, role, nodeId, from = null, until = null, grantedBy = ctx.caller.account?.id ?? null } = input
+    if (input.id === undefined || (await ctx.find(sql`select from platform.post where id = ${id}`)) === undefined)
+      await ctx.hooks.find(newPostHook)?.(ctx, accountId, role)
     const put = await ctx.find(sql`
       insert into platform.post (id, account_id, role, node_id, from_day, until_day, granted_by)
       values (${id}, ${accountId}, ${role}, ${nodeId}, coalesce(${from}::date, platform.today()), ${until}, ${grantedBy})

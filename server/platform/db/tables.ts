@@ -149,8 +149,8 @@ export const platformTables: TableDefinition[] = [
     sealed: [{ column: 'asked_sealed' }],
     files: { held: ['asked_sealed'] },
     references: {
-      node_id: nodeHandledBy('superiors can still decide it, and it expires in a week'),
-      account_id: personHandledBy('the post of the requester is checked again on approval'),
+      node_id: nodeHandledBy('the request is tried again after a change'),
+      account_id: personHandledBy('the request is tried again after a change'),
       concerns: personHistory,
       decided_by: personHistory,
     },

@@ -19,6 +19,9 @@ export interface NodeChange {
   details: Readonly<Record<string, unknown>>
 }
 
+/** @param kinds the counts by kind in brackets, or empty */
+type Describe = (count: number, kinds: LocalizedText) => LocalizedText
+
 interface RuleBase {
   on: readonly ChangeKind[]
   /** SQL condition on row `t`: the rows that the rule is about. Default: all. The other rows stay as they are. */
@@ -26,9 +29,11 @@ interface RuleBase {
   /** Names the rows in the preview of a change. The Chinese starts with its measure word: 份通知. */
   what?: LocalizedText
   /** A sentence of its own for the preview, instead of `what`. */
-  describe?: (count: number) => LocalizedText
+  describe?: Describe
   /** The preview counts the distinct values of this column instead of rows. */
   countBy?: string
+  /** The preview also counts the rows by kind. `value` is SQL on row `t`, and `name` returns undefined for a kind that it must not name. */
+  kinds?: { value: RawBuilder<string>; name: (kind: string) => LocalizedText | undefined }
 }
 
 /** A change is applied again a minute later and after an upgrade, so `run` must be idempotent. */
@@ -50,7 +55,7 @@ export type ReferenceRule = RuleBase &
     | { policy: 'end'; set: RawBuilder<unknown> | 'delete' }
     | ({ policy: 'follow' | 'end' } & Run)
     /** The change is refused while there are such rows. */
-    | { policy: 'block'; describe: (count: number) => LocalizedText }
+    | { policy: 'block'; describe: Describe }
     /** The rows stay, and the module lets the successor use them. Only the preview needs such a rule. */
     | { policy: 'history' }
   )

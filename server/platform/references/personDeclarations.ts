@@ -22,7 +22,7 @@ export interface Death {
 /** Updates the open records of subjects who have left. It must be idempotent. */
 export interface DepartureRule {
   on: 'left'
-  policy: 'end'
+  policy: 'end' | 'follow'
   run: (ctx: Context, departures: Departures) => Promise<unknown>
 }
 

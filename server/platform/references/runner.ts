@@ -5,6 +5,7 @@ import { type RawBuilder, sql } from '../db/database.ts'
 import { platformTables } from '../db/tables.ts'
 import type { ChangeKind, NodeChange, Reference, ReferenceRule, TableReferences, References } from './declarations.ts'
 import { tablesHook } from '../hooks/registry.ts'
+import type { LocalizedText } from '../runtime/errors.ts'
 
 /** A rule with the column that declares it. */
 export interface ColumnRule extends Pick<Reference, 'to' | 'pointsAt'> {
@@ -69,13 +70,27 @@ function isAffectedSql({ table, column, to, pointsAt, rule }: ColumnRule, from: 
   return sql`${sql.join(conditions, sql` and `)}`
 }
 
+const countSql = ({ countBy }: ReferenceRule): RawBuilder<number> =>
+  sql`count(${countBy === undefined ? sql`*` : sql`distinct ${sql.ref(`t.${countBy}`)}`})::int`
+
 /** Counts a rule's rows at a node, as far as the caller may see them. @param into leaves out the rows that it already has */
 export async function countAffected(ctx: Context, target: ColumnRule, from: Node, into?: Node): Promise<number> {
-  const { countBy } = target.rule
   const { count } = await ctx.get(sql<{ count: number }>`
-    select count(${countBy === undefined ? sql`*` : sql`distinct ${sql.ref(`t.${countBy}`)}`})::int
-    from ${sql.table(target.table)} t where ${isAffectedSql(target, from, into)}`)
+    select ${countSql(target.rule)} as count from ${sql.table(target.table)} t where ${isAffectedSql(target, from, into)}`)
   return count
+}
+
+/** Counts a rule's rows at a node for each kind that it names, most first. */
+export async function countAffectedKinds(ctx: Context, target: ColumnRule, from: Node): Promise<{ name: LocalizedText; count: number }[]> {
+  const { kinds } = target.rule
+  if (kinds === undefined) return []
+  const rows = await ctx.query(sql<{ kind: string; count: number }>`
+    select ${kinds.value} as kind, ${countSql(target.rule)} as count from ${sql.table(target.table)} t
+    where ${isAffectedSql(target, from)} group by 1 order by 2 desc, 1`)
+  return rows.flatMap(({ kind, count }) => {
+    const name = kinds.name(kind)
+    return name === undefined ? [] : { name, count }
+  })
 }
 
 async function applyRule(ctx: Context, target: ColumnRule, change: NodeChange): Promise<unknown> {

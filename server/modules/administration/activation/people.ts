@@ -1,8 +1,7 @@
 /** Who can get an activation code: members without an account, and holders of posts, each with the state of their account. */
 import type { z } from 'zod'
 import type { ActivationPerson } from '#contract/administration/activation'
-import { apart, holds, isAgency, ofMembership, type Role } from '#contract/roles'
-import { rolesWith } from '#modules/core/staffing'
+import { apart, holds, isAgency, ofMembership, type Role, rolesWith } from '#contract/roles'
 import { isMatchingAccount } from '#modules/directory/members'
 import {
   type Context,

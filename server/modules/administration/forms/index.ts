@@ -8,7 +8,7 @@ import { collectionHooks } from './collections.ts'
 import { listNewFormTasks } from './newForms.ts'
 import { erasePersonalReplies, listPersonalReplyFileIds, listPersonalReplyRows } from './personalReplies.ts'
 import { routes } from './routes.ts'
-import { rerouteApprovalJob, senderNodeReference } from './reroute.ts'
+import { rerouteApprovalJob, senderNodeReference, withdrawApprovalJob } from './reroute.ts'
 
 export const forms: Module = {
   name: 'forms',
@@ -51,7 +51,7 @@ export const forms: Module = {
     { table: 'forms.reminder', placement: 'local', open: 'no persons', references: { unit_id: nodeHistory } },
   ],
   handlers: routes,
-  jobs: (services) => [rerouteApprovalJob(services)],
+  jobs: (services) => [rerouteApprovalJob(services), withdrawApprovalJob(services)],
   hooks: [
     ...collectionHooks,
     caseStepsHook.implement('form-approval', approvalHooks),

@@ -1,4 +1,4 @@
-/** Gives an open approval to the offices that would get it today, after its sender has moved or merged. */
+/** Gives an open approval to the offices that would get it today, after its sender has moved or merged, and withdraws that of a dissolved one. */
 import { randomUUID } from 'node:crypto'
 import { applyAutomaticStep, handOverCase, readCaseDetail } from '#modules/core/cases'
 import { findPlaces } from '#modules/directory/agencies'
@@ -7,8 +7,12 @@ import { addJob, type Context, type Job, nodeReference, type Reference, type Ser
 import { resolveApprovers, toRoute } from './approvals.ts'
 import { loadForm, selectReplies } from './storage.ts'
 import { getReleasedVersion } from './validateReply.ts'
+import { moveCase } from './moveCase.ts'
 
 const isOpen = sql<boolean>`t.state in ('PENDING', 'RETURNED')`
+
+/** SQL: reply `t` is an organisation's own, not that of one of its members, and its approval is open. */
+const isOwnApproval = sql<boolean>`${isOpen} and t.sender_id = t.sender_node_id and exists (select from cases.case k where k.id = t.id)`
 
 /** A former approver loses access. If a later level changes, the approval starts again; a returned one does so when it is resubmitted. */
 export const rerouteApproval = (outer: Context, services: Services, id: string): Promise<void> =>
@@ -30,16 +34,33 @@ export const rerouteApproval = (outer: Context, services: Services, id: string):
   })
 
 /** The case is encrypted, so a job does the work. */
-export const senderNodeReference: Reference = nodeReference({
-  on: ['moved', 'merged'],
-  policy: 'follow',
-  isLive: () => isOpen,
-  async run(ctx, { from }) {
-    const open = await ctx.query(sql<{ id: string }>`
-      select id from forms.reply t where ${isOpen}
-        and sender_node_id in (select id from organisations.organisation where ${new Scope(from.path).covers(sql`path`)})`)
-    for (const { id } of open) await addJob(ctx, 'forms.rerouteApproval', { id })
+export const senderNodeReference: Reference = nodeReference(
+  {
+    on: ['moved', 'merged'],
+    policy: 'follow',
+    isLive: () => isOpen,
+    async run(ctx, { from }) {
+      const open = await ctx.query(sql<{ id: string }>`
+        select id from forms.reply t where ${isOpen}
+          and sender_node_id in (select id from organisations.organisation where ${new Scope(from.path).covers(sql`path`)})`)
+      for (const { id } of open) await addJob(ctx, 'forms.rerouteApproval', { id })
+    },
   },
+  {
+    on: ['dissolved'],
+    policy: 'end',
+    isLive: () => isOwnApproval,
+    what: { zh: '份未办结的请示或申请', en: 'open requests' },
+    async run(ctx, { from }) {
+      const open = await ctx.query(sql<{ id: string }>`select id from forms.reply t where sender_node_id = ${from.id} and ${isOwnApproval}`)
+      for (const { id } of open) await addJob(ctx, 'forms.withdrawApproval', { id })
+    },
+  },
+)
+
+export const withdrawApprovalJob = (services: Services): Job => ({
+  name: 'forms.withdrawApproval',
+  work: (ctx, { id }) => moveCase(ctx, services, String(id), 'withdraw'),
 })
 
 export const rerouteApprovalJob = (services: Services): Job => ({

@@ -1,12 +1,12 @@
 /** The items of the go-live checklist. */
 import type { ChecklistItem } from '#contract/administration/setup'
-import { rolesWith } from '#modules/core/staffing'
 import { missingHolidayYears } from '#modules/directory/holidays'
 import { type Context, isCurrentPostSql, type Node, type Services, sql } from '#platform'
 import { countUnconfirmedDefaults } from '#modules/directory/provisions'
 import { getServiceReadiness } from '#modules/public-services/services'
 import { getSmsStatus } from '#modules/administration/sms'
 import { branchKinds } from '#rules/branches'
+import { rolesWith } from '#contract/roles'
 import { describeBlockedWorkflows, isUnmanagedCommittee } from './workflows.ts'
 
 type Rule = readonly [applies: boolean, state: ChecklistItem['state'], zh: string, en: string]

@@ -1,11 +1,12 @@
 /** Finds the workflows that the present staff could not finish, before any case is opened. */
 import { listRemainingSteps, resolveOffices } from '#modules/core/cases'
-import { formatShortage, listShortages, type RequiredStep, rolesWith, type Shortage } from '#modules/core/staffing'
+import { formatShortage, listShortages, type RequiredStep, type Shortage } from '#modules/core/staffing'
 import { agencyId, findPlaces } from '#modules/directory/agencies'
 import { type Context, type LocalizedText, type Node, sql, isUsablePostSql } from '#platform'
 import { belongsTo, isOffice, list, permissionOf } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { dayOf } from '#rules'
+import { rolesWith } from '#contract/roles'
 
 type Definition = (typeof procedures)[number]
 

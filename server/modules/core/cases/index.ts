@@ -24,6 +24,7 @@ import { tables } from './tables.ts'
 import { listCaseTasks } from './tasks.ts'
 import { caseNotificationsProjection } from './notifications.ts'
 import { applyDeathJob } from './workflow/deaths.ts'
+import { withdrawForOwnerJob } from './workflow/endedSides.ts'
 
 export * from './demo/history/index.ts'
 export { decidedAboveError, createFollowUpCase, createCaseWithHistory, type PastStep } from './open.ts'
@@ -88,7 +89,7 @@ export {
   type CaseDetail,
 } from './caseDetail.ts'
 export { describeDeath } from './deathWarnings.ts'
-export { withdrawCasesOnClosure } from './workflow/accountClosure.ts'
+export { findClosureStep, withdrawCasesOnClosure } from './workflow/endedSides.ts'
 export { addJobsAfterDeath, isForDeceasedSql } from './workflow/deaths.ts'
 export { handOverCase } from './workflow/mergers.ts'
 export { listRemainingSteps } from './workflow/remainingSteps.ts'
@@ -119,6 +120,7 @@ export const cases: Module = {
     findDeparturesJob,
     applyDepartureJob(services),
     applyDeathJob(services),
+    withdrawForOwnerJob(services),
     endedEntryJob(services),
     migrateLegacyCaseJob(services),
     packClosedCasesJob(services),

@@ -12,6 +12,7 @@ import { readCaseFiles } from './storage/fileHolds.ts'
 import { officeReference } from './workflow/mergers.ts'
 import { applicantReference } from './workflow/deaths.ts'
 import { namedMemberReference } from './workflow/departures.ts'
+import { ownerReference } from './workflow/endedSides.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -24,7 +25,7 @@ export const tables: TableDefinition[] = [
     sealed: [{ column: 'key_sealed' }, { column: 'secret_sealed', hash: { column: 'secret_hash', kind: 'case' } }],
     files: { read: readCaseFiles },
     references: {
-      organisation_id: nodeHandledBy('an open case moves with its turns'),
+      organisation_id: ownerReference,
       received_by: nodeHandledBy('an open case moves with its turns'),
       about_id: nodeHistory,
       shown_below: nodePath,

@@ -4,7 +4,7 @@ import { listAppointmentTasks } from './tasks.ts'
 import { recheckJob } from './vacancies.ts'
 
 export { accountInUseHook, canSignInSql } from './signIn.ts'
-export { formatShortage, formatStaffingNotice, listShortages, type RequiredStep, rolesWith, type Shortage } from './shortages.ts'
+export { formatShortage, formatStaffingNotice, listShortages, type RequiredStep, type Shortage } from './shortages.ts'
 export {
   clearVacancies,
   listOpenVacancies,
@@ -28,3 +28,4 @@ export const staffing: Module = {
   tasks: listAppointmentTasks,
   jobs: (services) => [recheckJob(services)],
 }
+export * from './deprecated.ts'

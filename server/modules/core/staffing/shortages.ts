@@ -1,5 +1,5 @@
 /** Works out which posts are missing for a set of steps, some of which must be taken by different people. */
-import { editorialRoles, holds, isAgency, isOffice, type Permission, permissionsOf, type Role, roleNames, roles } from '#contract/roles'
+import { editorialRoles, holds, isAgency, type Permission, permissionsOf, type Role, roles, rolesWith } from '#contract/roles'
 import { agenciesAbove, findPlaces, type Office, receiverOf } from '#modules/directory/agencies'
 import { superiorsOf } from '#modules/directory/organisations'
 import { type Context, isContributorSql, type LocalizedText, type Node, opaqueArray, sql, isUsablePostSql } from '#platform'
@@ -29,9 +29,6 @@ export interface Shortage {
   /** The number of people to appoint. */
   missing: number
 }
-
-/** Lists the officer roles that have a permission at their own organisation. */
-export const rolesWith = (permission: Permission): Role[] => roleNames.filter((role) => isOffice(role) && holds(role, permission, true))
 
 /** More than any workflow needs, so a longer list of candidates would not change the result. */
 const maxCandidates = 8

@@ -1,6 +1,6 @@
 /** Describes what the declared references will do when an organisation or agency ends. It counts with the conditions that the runner applies. */
 import type { OpenWork } from '#modules/directory/organisations'
-import { type Context, countAffected, listRules, type LocalizedText } from '#platform'
+import { type Context, countAffected, listRules, type LocalizedText, countAffectedKinds } from '#platform'
 import { findPlaces } from '#modules/directory/agencies'
 
 interface Counted {
@@ -14,6 +14,14 @@ function toSentence(items: readonly Counted[], outcome: LocalizedText): Localize
   const zh = items.map(({ count, what }) => `${count}${what.zh}`).join('、')
   const en = items.map(({ count, what }) => `${what.en} (${count})`).join(', ')
   return [{ zh: `${zh}${outcome.zh}。`, en: `${outcome.en}: ${en}.` }]
+}
+
+function toBrackets(kinds: readonly { name: LocalizedText; count: number }[]): LocalizedText {
+  if (kinds.length === 0) return { zh: '', en: '' }
+  return {
+    zh: `（${kinds.map(({ name, count }) => `${name.zh}${count}件`).join('、')}）`,
+    en: ` (${kinds.map(({ name, count }) => `${name.en}: ${count}`).join('; ')})`,
+  }
 }
 
 const outcomes = {
@@ -33,7 +41,8 @@ export async function describeReferences(ctx: Context, id: string, kind: 'merged
     const { policy, what, describe } = target.rule
     const count = (what ?? describe) === undefined ? 0 : await countAffected(ctx, target, from)
     if (count === 0) continue
-    if (describe !== undefined) work[policy === 'block' ? 'blockers' : 'effects'].push(describe(count))
+    if (describe !== undefined)
+      work[policy === 'block' ? 'blockers' : 'effects'].push(describe(count, toBrackets(await countAffectedKinds(ctx, target, from))))
     else if (what !== undefined) (policy === 'end' ? ended : passed).push({ count, what })
   }
   work.effects.push(...toSentence(passed, outcomes[kind]), ...toSentence(ended, outcomes.ended))

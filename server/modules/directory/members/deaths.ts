@@ -1,5 +1,5 @@
 /** Connects the roster to the record of deaths, in both directions. */
-import { holds, roleNames } from '#contract/roles'
+import { rolesWith } from '#contract/roles'
 import { recordDeaths, withdrawDeaths } from '#modules/directory/persons'
 import { type Context, identityReference, isUsablePostSql, type PersonReference, type RawBuilder, sql, tableBackfill } from '#platform'
 
@@ -28,15 +28,13 @@ export async function listMemberIdsByIdentity(ctx: Context, identityHash: Buffer
   return rows.map(({ id }) => id)
 }
 
-const writingRoles = roleNames.filter((role) => holds(role, 'write:member', true))
-
 /** SQL: the branch of member `t`, or the nearest superior with an officer if the branch has none, as when its secretary has died. */
 const handlerIdsSql = sql<string[]>`array[coalesce((
   with recursive line (id, parent_id, step) as (
     select id, parent_id, 0 from organisations.organisation where id = t.organisation_id
     union all select o.id, o.parent_id, step + 1 from organisations.organisation o join line on o.id = line.parent_id)
   select id from line where exists (
-    select from platform.post p where p.node_id = line.id and p.role = any(${writingRoles}::text[]) and ${isUsablePostSql})
+    select from platform.post p where p.node_id = line.id and p.role = any(${rolesWith('write:member')}::text[]) and ${isUsablePostSql})
   order by step limit 1), t.organisation_id)]`
 
 /** Only the party organisation ends a membership, so a death that an agency has recorded gives the branch a task. */

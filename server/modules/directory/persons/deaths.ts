@@ -1,4 +1,5 @@
 /** Records deaths, finds the person as member, resident and account, and applies the declared references. */
+import { isOffice, type Role } from '#contract/roles'
 import {
   addJob,
   type Context,
@@ -9,8 +10,10 @@ import {
   type RawBuilder,
   sql,
   forEachItem,
+  DomainError,
+  type LocalizedText,
 } from '#platform'
-import { putFollowUps } from './followUps.ts'
+import { putFollowUps, refreshFollowUpsAt } from './followUps.ts'
 
 /** Finds the member records that have an identity number. */
 export const memberIdsHook = defineSingleHook<(ctx: Context, identityHash: Buffer) => Promise<string[]>>('persons.memberIds')
@@ -48,12 +51,40 @@ export async function withdrawDeaths(ctx: Context, condition: RawBuilder<unknown
 export const selectDeathIds = ({ hashes, ids }: Record<'hashes' | 'ids', RawBuilder<unknown>>): RawBuilder<{ id: string }> => sql`
   select id from persons.death where identity_hash = any(${hashes}) union select death_id from persons.deceased where id = any(${ids})`
 
-/** Locks a death, and stores whom it is about. An account's own person record has a number only if its holder applied in their own name. */
-async function lockDeath(ctx: Context, id: string): Promise<Death | undefined> {
+/** Lists which of these members, person records and accounts are on record as dead. */
+export async function listDeceasedIds(ctx: Context, ids: readonly string[]): Promise<Set<string>> {
+  const rows = await ctx.query(sql<{ id: string }>`select id from persons.deceased where id = any(${ids}::uuid[])`)
+  return new Set(rows.map(({ id }) => id))
+}
+
+/**
+ * Refuses a staff post for a dead person. An account that was opened or linked after the death gets a member's post, which has it marked.
+ * @throws DomainError INVALID
+ */
+export async function checkNewPost(ctx: Context, accountId: string, role: Role): Promise<void> {
+  const deaths = await ctx.query(sql<{ id: string; name: string }>`
+    select distinct d.death_id as id, a.name from platform.account a join persons.deceased d on d.id in (a.id, a.subject_id, a.person_id)
+    where a.id = ${accountId}`)
+  for (const { id, name } of deaths) {
+    if (isOffice(role)) throw new DomainError('INVALID', { sentence: describeDeceasedHolder(name) })
+    await addJob(ctx, 'persons.applyDeath', { id })
+  }
+}
+
+export const describeDeceasedHolder = (name: string): LocalizedText => ({
+  zh: `${name}已登记去世，不能授予岗位。登记有误的，请先更正。`,
+  en: `${name} is on record as deceased, and cannot get a role. If the record is wrong, correct it first.`,
+})
+
+/**
+ * Locks a death, and stores whom it is about. An account's own person record has a number only if its holder applied in their own name.
+ * @returns `hasNewIds`: some of the ids were not stored before
+ */
+async function lockDeath(ctx: Context, id: string): Promise<(Death & { hasNewIds: boolean }) | undefined> {
   const death = await ctx.find(sql<Omit<Death, 'ids'>>`select identity_hash, recorded_on from persons.death where id = ${id} for update`)
   if (death === undefined) return undefined
   const memberIds = (await ctx.hooks.find(memberIdsHook)?.(ctx, death.identityHash)) ?? []
-  const found = await ctx.query(sql<{ id: string }>`
+  const found = await ctx.query(sql<{ id: string; isNew: boolean }>`
     with person as (
       select id from persons.person where identity_hash = ${death.identityHash} and proven_on is not null
       union all select id from persons.person where identity_hash = ${death.identityHash} and proven_on is null),
@@ -61,9 +92,9 @@ async function lockDeath(ctx: Context, id: string): Promise<Death | undefined> {
     found as (
       select unnest(${memberIds}::uuid[]) as id union table person
       union select id from account union select person_id from account where person_id is not null),
-    stored as (insert into persons.deceased (id, death_id) select id, ${id} from found on conflict do nothing)
-    table found`)
-  return { ...death, ids: found.map((row) => row.id) }
+    stored as (insert into persons.deceased (id, death_id) select id, ${id} from found on conflict do nothing returning id)
+    select id, id in (table stored) as is_new from found`)
+  return { ...death, ids: found.map((row) => row.id), hasNewIds: found.some(({ isNew }) => isNew) }
 }
 
 /** Applies one death in one transaction. */
@@ -75,19 +106,31 @@ export const applyDeathJob: Job = {
     if (death === undefined) return
     await endRecordsOfDeceased(ctx, death)
     await putFollowUps(ctx, id, death)
+    // The dead person may have been the last one who could handle their office's tasks.
+    const offices = await ctx.query(
+      sql<{ id: string }>`select distinct node_id as id from platform.post where account_id = any(${death.ids}::uuid[])`,
+    )
+    for (const office of offices) await refreshFollowUpsAt(ctx, office.id)
   },
 }
 
-/** Each night, gives the tasks to the offices that handle their records now, and drops those that are done. */
+/** A record that is entered this many days after a death, such as an imported member, is still found by its identity number. */
+const lateRecordDays = 90
+
+/** Gives the tasks to the offices that handle their records now, and drops those that are done: for one office, and each night for all. */
 export const refreshFollowUpsJob: Job = {
   name: 'persons.refreshFollowUps',
   cron: '50 16 * * *',
   slow: true,
-  async steps(within) {
-    const deaths = await within((ctx) => ctx.query(sql<{ id: string }>`select distinct death_id as id from persons.follow_up`))
+  async steps(within, { nodeId }) {
+    const deaths = await within((ctx) =>
+      ctx.query(sql<{ id: string }>`select distinct death_id as id from persons.follow_up
+        ${nodeId === undefined ? sql`union select id from persons.death where recorded_on >= platform.today() - ${lateRecordDays}::int` : sql`where node_id = ${nodeId}`}`),
+    )
     await forEachItem(within, deaths, ({ id }) =>
       within(async (ctx) => {
         const death = await lockDeath(ctx, id)
+        if (death?.hasNewIds === true) await endRecordsOfDeceased(ctx, death)
         if (death !== undefined) await putFollowUps(ctx, id, death)
       }),
     )

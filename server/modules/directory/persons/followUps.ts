@@ -1,6 +1,16 @@
 /** Turns the `ask` rules for a death into tasks. The rows are stored, because looking for them in each to-do list would be slow. */
 import { holds } from '#contract/roles'
-import { type Context, type Death, isAffectedByDeathSql, listPersonRules, sql, type Task } from '#platform'
+import {
+  type Context,
+  type Death,
+  isAffectedByDeathSql,
+  listPersonRules,
+  sql,
+  type Task,
+  addJob,
+  nodeReference,
+  type Reference,
+} from '#platform'
 
 const listAskRules = (ctx: Context) =>
   listPersonRules(ctx, 'died').flatMap(({ rule, ...target }) =>
@@ -16,6 +26,22 @@ export async function putFollowUps(ctx: Context, deathId: string, death: Death):
       select distinct ${deathId}::uuid, ${target.reference}, t.id, unnest(${target.rule.handlerIds})
       from ${sql.table(target.table)} t where ${isAffectedByDeathSql(target, death)}`)
 }
+
+/** Queues a job that finds the current handlers of an office's follow-ups. It runs after the records have moved. */
+export async function refreshFollowUpsAt(ctx: Context, nodeId: string): Promise<void> {
+  if ((await ctx.find(sql`select from persons.follow_up where node_id = ${nodeId} limit 1`)) !== undefined)
+    await addJob(ctx, 'persons.refreshFollowUps', { nodeId }, { key: `persons.refreshFollowUps ${nodeId}` })
+}
+
+export const handlerReference: Reference = nodeReference(
+  { on: ['merged', 'dissolved', 'closed', 'split'], policy: 'follow', run: (ctx, { from }) => refreshFollowUpsAt(ctx, from.id) },
+  {
+    on: ['moved'],
+    policy: 'follow',
+    // A former superior may have been the handler. A move is rare, and its path is no longer known here.
+    run: (ctx) => addJob(ctx, 'persons.refreshFollowUps', {}, { key: 'persons.refreshFollowUps' }),
+  },
+)
 
 const maxTasksPerRule = 20
 

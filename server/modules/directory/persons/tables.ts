@@ -1,4 +1,5 @@
-import { type TableDefinition, nodeHandledBy, personHandledBy } from '#platform'
+import { type TableDefinition, personHandledBy } from '#platform'
+import { handlerReference } from './followUps.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -23,6 +24,6 @@ export const tables: TableDefinition[] = [
     table: 'persons.follow_up',
     placement: 'local',
     open: 'ids only; the records are read with the rights of the handler',
-    references: { node_id: nodeHandledBy('the nightly job finds the current handler') },
+    references: { node_id: handlerReference },
   },
 ]

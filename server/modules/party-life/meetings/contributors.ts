@@ -2,15 +2,8 @@
  * Separation of duties for records. A contributor is a person who wrote the record, marked another person's attendance or admitted a guest.
  * Contributors and absent members cannot confirm it. The branch's remaining confirmers are notified, or the superior's if there are none.
  */
-import { holds, ofMembership } from '#contract/roles'
-import {
-  clearVacancies,
-  formatStaffingNotice,
-  listOpenVacancies,
-  putVacancies,
-  rolesWith,
-  type StaffedWorkflow,
-} from '#modules/core/staffing'
+import { holds, ofMembership, rolesWith } from '#contract/roles'
+import { clearVacancies, formatStaffingNotice, listOpenVacancies, putVacancies, type StaffedWorkflow } from '#modules/core/staffing'
 import {
   withAlternateApprovers,
   findNode,

@@ -27,6 +27,7 @@ import {
 } from '#platform'
 import { auditActionLabel } from './auditActions.ts'
 import { listSuperiors, withRescueHint } from './batches/approvers.ts'
+import { recheckApprovalsNaming } from './lapsedApprovals.ts'
 
 type OperationInput = Parameters<Services['perform']>[3]
 
@@ -175,9 +176,13 @@ export const approvalStaffing: StaffedWorkflow = {
 /** Notifies approvers of new requests and requesters of decisions, and retracts notifications that no longer apply. */
 export const approvalNotificationsProjection: Projection = {
   name: 'identity.tellAgreements',
-  listens: ['platform.agreement.'],
+  listens: ['platform.agreement.', 'organisations.organisation.renamed', 'agencies.agency.saved'],
   async apply(ctx, events) {
+    // The description of a request can have the name of its node.
+    const renamedIds = events.flatMap(({ type, nodeId }) => (type.startsWith('platform.') ? [] : nodeId))
+    await recheckApprovalsNaming(ctx, renamedIds)
     for (const { type, county, subjectId } of events) {
+      if (!type.startsWith('platform.')) continue
       const request = await ctx.find(sql<Approval>`
         select id, operation, needs, node_id, path, about, account_id, by_name, concerns, fetched, reason
         from platform.agreement where county = ${county} and id = ${subjectId}`)

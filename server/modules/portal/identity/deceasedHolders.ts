@@ -1,6 +1,6 @@
 /** A post stays when an agency records its holder's death, because only a security administrator can end or hand over every post. */
 import { isOffice, roleNames } from '#contract/roles'
-import { selectDeathIds } from '#modules/directory/persons'
+import { listDeceasedIds } from '#modules/directory/persons'
 import { type Context, type PersonReference, personReference, sql, validationError } from '#platform'
 
 export const postHolderReference: PersonReference = personReference({
@@ -23,8 +23,7 @@ export const postHolderReference: PersonReference = personReference({
  * @throws DomainError INVALID if the grantee is on record as dead
  */
 export async function assertLiving(ctx: Context, accountId: string, memberId: string | null): Promise<void> {
-  const deathIds = selectDeathIds({ hashes: sql`'{}'::bytea[]`, ids: sql`${[accountId, memberId]}::uuid[]` })
-  if ((await ctx.find(deathIds)) === undefined) return
+  if ((await listDeceasedIds(ctx, [accountId, memberId ?? accountId])).size === 0) return
   throw validationError(
     'INVALID',
     'body.phone',

@@ -1,8 +1,7 @@
 /** Hand-over (岗位交接): with one approval, a successor gets a post and its open tasks, and the predecessor's post ends. */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { canBeHandedOver, handOverPost } from '#contract/portal/posts'
-import { roles } from '#contract/roles'
-import { rolesWith } from '#modules/core/staffing'
+import { roles, rolesWith } from '#contract/roles'
 import {
   type Context,
   defineHook,

@@ -22,7 +22,7 @@ import { factorRoutes } from './staff/factorRoutes.ts'
 import { listSignInPolicyTasks, signInPolicyRoutes } from './staff/policy.ts'
 import { seed, seedHistory } from './demo/seed.ts'
 import { postHolderReference } from './deceasedHolders.ts'
-import { approvalNodeReference } from './lapsedApprovals.ts'
+import { approvalReferences, recheckApprovalsJob } from './lapsedApprovals.ts'
 
 export { registerAuditActions } from './auditActions.ts'
 export { type AuditedApprovalHooks, auditedApprovalsHook } from './approvals.ts'
@@ -72,7 +72,7 @@ export const identity: Module = {
   ],
   references: [
     { table: 'platform.post', references: { account_id: postHolderReference } },
-    { table: 'platform.agreement', references: { node_id: approvalNodeReference } },
+    { table: 'platform.agreement', references: approvalReferences },
   ],
   handlers(services) {
     registerOperationLabels(services.operations)
@@ -101,7 +101,7 @@ export const identity: Module = {
     ...(await listExpiryTasks(ctx, keys)),
     ...(await listSignInPolicyTasks(ctx, keys)),
   ],
-  jobs: (services) => [smsJob(services), disuseJob(services)],
+  jobs: (services) => [smsJob(services), disuseJob(services), recheckApprovalsJob(services)],
   seed,
   seedPart: lazySeed(async () => (await import('./demo/countyOfficers.ts')).seedPart),
   seedHistory,

@@ -1,6 +1,5 @@
 /** Protects the posts without which no further post could be granted, or no change approved. */
-import { holds, roles } from '#contract/roles'
-import { rolesWith } from '#modules/core/staffing'
+import { holds, roles, rolesWith } from '#contract/roles'
 import { type Context, DomainError, isLastApprover, type Post, type Services, sql, type Task, type TaskSource } from '#platform'
 
 const describeLoss = (role: Post['role']) =>

@@ -26,6 +26,7 @@ import {
   notifyAll,
 } from '#platform'
 import { formatDayWithYear, dayOf, maskPhone } from '#rules'
+import { checkNewPost } from '#modules/directory/persons'
 import { ensureMemberPosts } from './phoneNumbers.ts'
 import { serializePost, assertSeparationOfDuties } from './posts.ts'
 import { kindsWithSecretary, updateVacancyNotice } from './successors.ts'
@@ -104,6 +105,7 @@ export async function grantSecretaryPost(
   const existing = posts.find((post) => post.role === role && post.node.id === node.id)
   if (existing !== undefined) return serializePost(existing)
   assertSeparationOfDuties(posts, role)
+  await checkNewPost(ctx, accountId, role)
   const former = await listFormerSecretaries(
     ctx,
     node,

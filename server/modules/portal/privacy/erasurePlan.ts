@@ -1,7 +1,7 @@
 /** Decides which of a person's records an erasure removes, and explains the rest. Writes nothing. */
 import type { ErasableCategory, ErasureOutcome } from '#contract/portal/privacy'
 import type { Words } from '#contract/vocabulary'
-import { type CaseDetail, findErasableDate, readCaseUnrestricted } from '#modules/core/cases'
+import { type CaseDetail, findErasableDate, readCaseUnrestricted, findClosureStep } from '#modules/core/cases'
 import { backupDays } from '#modules/core/exchange'
 import { type Context, type RawBuilder, type Services, sql, listPersonRules } from '#platform'
 import { dayOf, formatDayWithYear } from '#rules'
@@ -70,8 +70,17 @@ const isSubjectCaseSql = ({ accountId, personId }: DataSubject): RawBuilder<bool
 export const listSubjectCases = async (ctx: Context, keys: Keys, subject: DataSubject): Promise<OwnCase[]> =>
   listCases(ctx, keys, sql`${isSubjectCaseSql(subject)} or k.id = any(${await listMemberCaseIds(ctx, subject.memberId)}::uuid[])`)
 
-export const listCasesInScope = async (ctx: Context, keys: Keys, subject: DataSubject, scope: ErasureScope): Promise<OwnCase[]> =>
-  (await listSubjectCases(ctx, keys, subject)).filter(({ category }) => covers(scope, category))
+const withdrawnOnClosure: Words = {
+  zh: '注销账号时自动撤回，不再办理，仅按保存期保留。',
+  en: 'Closing the account withdraws it. It is kept only for its retention period.',
+}
+
+export async function listCasesInScope(ctx: Context, keys: Keys, subject: DataSubject, scope: ErasureScope): Promise<OwnCase[]> {
+  const cases = (await listSubjectCases(ctx, keys, subject)).filter(({ category }) => covers(scope, category))
+  for (const own of cases)
+    if (scope.kind === 'CLOSE_ACCOUNT' && findClosureStep(own.detail, dayOf(ctx.now)) !== undefined) own.keptBecause = withdrawnOnClosure
+  return cases
+}
 
 /** Only a case that existed at the request is erased later. */
 export const wasOpenedBy = ({ detail: { rows } }: OwnCase, requestedAt: Date): boolean =>

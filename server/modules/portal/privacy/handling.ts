@@ -7,9 +7,8 @@ import {
   privacyRequestKinds,
   privacyRequestStates,
 } from '#contract/portal/privacy'
-import { holds } from '#contract/roles'
+import { holds, rolesWith } from '#contract/roles'
 import { withdrawCasesOnClosure } from '#modules/core/cases'
-import { rolesWith } from '#modules/core/staffing'
 import { type Context, notifyAll, pageByOffset, type RawBuilder, type Services, sql, type Task, isUsablePostSql } from '#platform'
 import { dayOf } from '#rules'
 import { correctName, findNewRosterName } from './correctName.ts'

@@ -2,7 +2,7 @@
 import * as contract from '#contract/portal/privacy'
 import { caseErasedHook } from '#modules/core/cases'
 import { excel, handlePaper } from '#modules/portal/papers'
-import { handle, lazySeed, type Module, writeXlsx, nodeReference, sql, personHandledBy } from '#platform'
+import { handle, lazySeed, type Module, writeXlsx } from '#platform'
 import { dayOf } from '#rules'
 import { readPersonalData } from './exportData.ts'
 import { answerRequest, listHandledRequests, listRequestTasks } from './handling.ts'
@@ -10,6 +10,7 @@ import { erasureKinds, recordErasure, writeJournalJob } from './journal.ts'
 import { eraseKeptCasesJob } from './keptCases.ts'
 import { listOwnFiles } from './ownFiles.ts'
 import { cancelRequest, listOwnRequests, putRequest } from './requests.ts'
+import { requestReferences } from './offices.ts'
 
 export { formRepliesHook } from './formReplies.ts'
 export { countPrivacyRequests } from './handling.ts'
@@ -25,15 +26,7 @@ export const privacy: Module = {
       open: 'ids and encrypted texts; read by applicants, who may have no post',
       values: { kind: contract.privacyRequestKinds, state: contract.privacyRequestStates, category: contract.erasableCategories },
       sealed: [{ column: 'details_sealed' }, { column: 'reply_sealed' }],
-      references: {
-        node_id: nodeReference({
-          on: ['merged', 'dissolved'],
-          policy: 'follow',
-          isLive: () => sql`t.state = 'OPEN'`,
-          what: { zh: '项个人信息申请', en: 'privacy requests' },
-        }),
-        account_id: personHandledBy('it must still be answered'),
-      },
+      references: requestReferences,
     },
     { table: 'privacy.erasure', placement: 'local', open: 'ids only', values: { kind: erasureKinds } },
   ],

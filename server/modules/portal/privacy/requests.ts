@@ -1,9 +1,8 @@
 /** The applicant's side of a privacy request: submitting, listing and cancelling. */
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import type { listMyPrivacyRequests, PrivacyRequest, putPrivacyRequest } from '#contract/portal/privacy'
-import { rolesWith } from '#modules/core/staffing'
 import { placeName } from '#modules/directory/agencies'
-import { findNode, getTopOrganisation } from '#modules/directory/organisations'
+import { getTopOrganisation } from '#modules/directory/organisations'
 import {
   advisoryLock,
   checkIdempotency,
@@ -11,8 +10,6 @@ import {
   type DomainError,
   domainError,
   insert,
-  listPostHolders,
-  type Node,
   pageByOffset,
   type RawBuilder,
   sql,
@@ -23,6 +20,7 @@ import { assertClosable } from './erase.ts'
 import { describeErasure, type ErasureScope, type Keys, listCasesInScope } from './erasurePlan.ts'
 import { toApplicantOutcome, toHandlerOutcome } from './outcomeViews.ts'
 import { getSubject } from './subject.ts'
+import { chooseOffice } from './offices.ts'
 
 /** The product's own limit, which the privacy policy promises. 个人信息保护法 Art.15 and 44-50 name no number of days. */
 const replyWorkingDays = 15
@@ -74,16 +72,6 @@ export const findErasureScope = ({ kind, category }: Pick<PrivacyRequest, 'kind'
 export const alreadyClosedError = (): DomainError =>
   domainError('WRONG_STATE', '该申请已答复或已撤销，请刷新后查看。', 'This request was already answered or cancelled. Reload to see it.')
 
-/** A member's correction goes to the nearest organisation with another handler, which keeps the record. All else goes to the top. */
-async function chooseOffice(ctx: Context, kind: RequestInput['kind']): Promise<Node> {
-  let node = kind === 'CORRECT' ? ctx.account.posts.find(({ role }) => role === 'MEMBER')?.node : undefined
-  while (node !== undefined && node.parentId !== null) {
-    if ((await listPostHolders(ctx, node.id, rolesWith('handle:privacy'))).some((id) => id !== ctx.account.id)) return node
-    node = await findNode(ctx, node.parentId)
-  }
-  return getTopOrganisation(ctx)
-}
-
 function assertValidInput({ kind, details, category }: RequestInput): void {
   if (category !== undefined && kind !== 'ERASE')
     throw validationError(
@@ -118,7 +106,11 @@ export async function putRequest(ctx: Context, keys: Keys, id: string, input: Re
     )
   const subject = await getSubject(ctx, accountId)
   if (kind === 'CLOSE_ACCOUNT') assertClosable(subject)
-  const office = await chooseOffice(ctx, kind)
+  const office = await chooseOffice(
+    ctx,
+    accountId,
+    kind === 'CORRECT' ? ctx.account.posts.find(({ role }) => role === 'MEMBER')?.node : undefined,
+  )
   const scope = findErasureScope({ kind, category })
   await ctx.query(
     insert('privacy.request', {

@@ -4,8 +4,8 @@ import { DomainError, type LocalizedText } from '../../runtime/errors.ts'
 
 const sentences: Record<StaffSignInStep, LocalizedText> = {
   suspended: {
-    zh: '您的工作岗位已停用，请联系安全管理员恢复。',
-    en: 'Your staff roles are suspended. Ask a security administrator to restore them.',
+    zh: '您的工作岗位已停用。长期未使用的，请联系安全管理员恢复；被误登记为去世的，请联系登记单位更正。',
+    en: 'Your staff roles are suspended. After long disuse, ask a security administrator to restore them. If you are wrongly on record as deceased, ask the office that recorded it to correct that.',
   },
   network: { zh: '当前网络不在允许范围内，请使用单位网络。', en: 'Staff cannot work from this network. Use your office network.' },
   prove: { zh: '登录已超时，请重新验证身份。', en: 'Your sign-in has timed out. Verify your identity again.' },

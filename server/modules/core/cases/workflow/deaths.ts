@@ -20,7 +20,7 @@ import { isActiveHandler } from './recipients.ts'
 import { isLivingPerson } from '../deathWarnings.ts'
 
 /** The procedures that cannot go on without their applicant. */
-export const endingCodes: string[] = procedures.flatMap(({ code, steps }) =>
+const endingCodes: string[] = procedures.flatMap(({ code, steps }) =>
   Object.values(steps).some(({ onDeath }) => onDeath === true) ? [code] : [],
 )
 

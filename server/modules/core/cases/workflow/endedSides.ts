@@ -1,29 +1,76 @@
-/** A case that would end with its applicant's death also ends when they close their account, so that no new office gets their details. */
+/** Takes the steps marked `onSideEnd`, so that no office keeps a booking or a wish for a closed account or a dissolved organisation. */
 import { randomUUID } from 'node:crypto'
-import { type Context, type Services, sql } from '#platform'
-import { list, validateStep } from '#procedures'
+import { addJob, type Context, type Job, nodeReference, type Reference, type Services, sql } from '#platform'
+import { isOffice, list, validateStep } from '#procedures'
+import { procedures } from '#procedures/definitions'
 import { dayOf } from '#rules'
-import { readCaseDetail } from '../caseDetail.ts'
+import { type CaseDetail, readCaseDetail } from '../caseDetail.ts'
 import { applyStep } from './applyStep.ts'
-import { endingCodes } from './deaths.ts'
 
-/** Takes the applicant's step `withdraw` in their name, in each such case that allows it. */
+/** The procedures that have such a step. */
+export const withdrawnCodes: string[] = procedures.flatMap(({ code, steps }) =>
+  Object.values(steps).some(({ onSideEnd }) => onSideEnd === true) ? [code] : [],
+)
+
+interface SideStep {
+  step: string
+  side: string
+}
+
+/** Finds the marked step that one of the ended sides can take today. */
+function findEndingStep({ defined, life }: CaseDetail, on: string, hasEnded: (side: string) => boolean): SideStep | undefined {
+  return Object.entries(defined.steps)
+    .flatMap(([step, { onSideEnd, by }]) => (onSideEnd === true ? list(by).map((side) => ({ step, side })) : []))
+    .find((each) => hasEnded(each.side) && validateStep(defined, life, { ...each, who: '', on }) === undefined)
+}
+
+/** Finds the step that closing the applicant's account would take. @param on the day, Asia/Shanghai */
+export const findClosureStep = (detail: CaseDetail, on: string): SideStep | undefined =>
+  findEndingStep(detail, on, (side) => detail.defined.sides[side] === 'applicant')
+
+/** Withdraws the person's cases in their name. */
 export async function withdrawCasesOnClosure(ctx: Context, services: Services, accountId: string, personId: string | null): Promise<void> {
   const open = await ctx.query(sql<{ county: string; id: string }>`
-    select county, id from cases.case where applicant_id = ${personId} and closed_on is null and procedure = any(${endingCodes}::text[]) order by 1, 2`)
+    select county, id from cases.case where applicant_id = ${personId} and closed_on is null and procedure = any(${withdrawnCodes}::text[]) order by 1, 2`)
   for (const { county, id } of open)
     await ctx.as({ ...ctx.caller, record: id }, async (caseCtx) => {
       const detail = await readCaseDetail(caseCtx, services, sql`k.county = ${county} and k.id = ${id}`, true)
-      const { defined, life } = detail
-      const side = list(defined.steps['withdraw']?.by ?? []).find((name) => defined.sides[name] === 'applicant')
-      if (side === undefined || validateStep(defined, life, { step: 'withdraw', side, who: '', on: dayOf(ctx.now) }) !== undefined) return
-      await applyStep(caseCtx, services, detail, {
-        entryId: randomUUID(),
-        step: 'withdraw',
-        side,
-        nodeId: null,
-        answers: {},
-        handOf: accountId,
-      })
+      const ending = findClosureStep(detail, dayOf(ctx.now))
+      if (ending !== undefined)
+        await applyStep(caseCtx, services, detail, { ...ending, entryId: randomUUID(), nodeId: null, answers: {}, handOf: accountId })
     })
 }
+
+const isWithdrawnSql = sql<boolean>`t.closed_on is null and t.procedure = any(${withdrawnCodes}::text[])`
+
+/** The case is encrypted, so a job does the work. */
+export const ownerReference: Reference = nodeReference({
+  on: ['dissolved'],
+  policy: 'end',
+  isLive: ({ county }) => sql`t.county = ${county} and ${isWithdrawnSql}`,
+  kinds: { value: sql`t.procedure`, name: (code) => procedures.findLast((each) => each.code === code)?.words },
+  describe: (count, kinds) => ({
+    zh: `${count}件预约或申请${kinds.zh}将自动撤回。`,
+    en: `Bookings and requests (${count}) will be withdrawn${kinds.en}.`,
+  }),
+  async run(ctx, { from }) {
+    const open = await ctx.query(sql<{ county: string; id: string }>`
+      select county, id from cases.case t where county = ${from.county} and organisation_id = ${from.id} and ${isWithdrawnSql}`)
+    for (const key of open) await addJob(ctx, 'cases.withdrawForOwner', key)
+  },
+})
+
+export const withdrawForOwnerJob = (services: Services): Job => ({
+  name: 'cases.withdrawForOwner',
+  async work(ctx, { county, id }) {
+    const detail = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+    const { defined, offices, organisationId } = detail
+    const ending = findEndingStep(
+      detail,
+      dayOf(ctx.now),
+      (side) => isOffice(defined.sides[side]) && offices.get(side)?.id === organisationId,
+    )
+    if (ending !== undefined)
+      await applyStep(ctx, services, detail, { ...ending, entryId: randomUUID(), nodeId: organisationId, answers: {} })
+  },
+})

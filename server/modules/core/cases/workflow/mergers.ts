@@ -1,14 +1,33 @@
 /** Hands the cases of an ended organisation or agency to its successor, or else to its superior. */
-import { type Context, type NodeChange, nodeReference, type RawBuilder, type Reference, sql, type Node } from '#platform'
+import {
+  type Context,
+  type NodeChange,
+  nodeReference,
+  type RawBuilder,
+  type Reference,
+  sql,
+  type Node,
+  type LocalizedText,
+} from '#platform'
 import { procedures } from '#procedures/definitions'
 import { reassignToSuccessor, moveTurns } from './reassign.ts'
 import { recheckCasesAt, recheckCasesBelow } from './recheck.ts'
 import { findStepHooks } from './stepHooks.ts'
+import { withdrawnCodes } from './endedSides.ts'
 
 /** A confidential case may be about the successor, so the superior takes it. */
 export const confidentialCodes = procedures.flatMap(({ code, sealed, confided }) =>
   sealed === true || confided !== undefined ? [code] : [],
 )
+
+const nameProcedure = (code: string): LocalizedText | undefined =>
+  confidentialCodes.includes(code) ? undefined : procedures.findLast((each) => each.code === code)?.words
+
+/** A preview counts the cases of the turns, and names their procedures. */
+const byCase = {
+  countBy: 'case_id',
+  kinds: { value: sql<string>`(select procedure from cases.case k where (k.county, k.id) = (t.county, t.case_id))`, name: nameProcedure },
+} as const
 
 /** An election ends with its branch. */
 const notHandedOver = [...confidentialCodes, 'election']
@@ -16,6 +35,10 @@ const notHandedOver = [...confidentialCodes, 'election']
 /** SQL: turn `t` belongs to an open case of none of these procedures. */
 const isOpenExcept = (codes: readonly string[]): RawBuilder<boolean> => sql`exists (
   select from cases.case k where (k.county, k.id) = (t.county, t.case_id) and k.closed_on is null and k.procedure <> all(${codes}::text[]))`
+
+/** SQL: turn `t` is the owner's, in a case that its dissolution withdraws. */
+const isWithdrawnByOwner = sql<boolean>`exists (select from cases.case k
+  where (k.county, k.id, k.organisation_id) = (t.county, t.case_id, t.node_id) and k.procedure = any(${withdrawnCodes}::text[]))`
 
 /** SQL: turn `t` is pending, and no superior has it yet. */
 const awaitsOnlyOwnOffice = sql<boolean>`t.done_on is null and not exists (
@@ -48,16 +71,18 @@ async function handOverOpenCases(ctx: Context, { from, into }: NodeChange): Prom
   if (cases.length > 0 && from.parentId !== into.parentId) await recheckCasesBelow(ctx, into.path)
 }
 
-/** SQL: turn `t` is in an open case that waits for others, so that its office only follows it. */
-const isFollowing = sql<boolean>`${isOpenExcept(notHandedOver)} and not exists (
-  select from cases.turn own where (own.county, own.case_id, own.node_id) = (t.county, t.case_id, t.node_id) and own.done_on is null)`
+/** SQL: turn `t` is in an open case that waits for others, so that its office only follows it, and no superior has taken it over. */
+const isFollowing = sql<boolean>`${isOpenExcept(notHandedOver)} and not ${isWithdrawnByOwner} and not exists (
+  select from cases.turn own where (own.county, own.case_id, own.node_id) = (t.county, t.case_id, t.node_id) and own.done_on is null)
+  and not exists (select from cases.turn above where (above.county, above.case_id) = (t.county, t.case_id) and above.raised
+    and above.node_id <> t.node_id and starts_with(t.path, above.path))`
 
 const escalation = {
   policy: 'follow',
-  countBy: 'case_id',
-  describe: (count: number) => ({
-    zh: `${count}件待处理办件将移交上级。`,
-    en: `Pending cases (${count}) will move to the parent organisation.`,
+  ...byCase,
+  describe: (count: number, kinds: LocalizedText) => ({
+    zh: `${count}件待处理办件${kinds.zh}将移交上级。`,
+    en: `Pending cases (${count}) will move to the parent organisation${kinds.en}.`,
   }),
   run: (ctx: Context, { from }: NodeChange) => recheckCasesAt(ctx, [from.id]),
 } as const
@@ -67,23 +92,27 @@ export const officeReference: Reference = nodeReference(
     on: ['merged'],
     policy: 'follow',
     isLive: () => isOpenExcept(notHandedOver),
-    countBy: 'case_id',
-    describe: (count) => ({
-      zh: `${count}件未办结事项将由并入的党组织接办；所属党委变更的，组织关系转接须重新申请。`,
-      en: `Open cases (${count}) will go to the organisation that takes over. If its committee differs, transfers must be requested again.`,
+    ...byCase,
+    describe: (count, kinds) => ({
+      zh: `${count}件未办结事项${kinds.zh}将由并入的党组织接办；所属党委变更的，组织关系转接须重新申请。`,
+      en: `Open cases (${count}) will go to the organisation that takes over${kinds.en}. If its committee differs, transfers must be requested again.`,
     }),
     run: handOverOpenCases,
   },
   { ...escalation, on: ['merged'], isLive: () => sql`${awaitsOnlyOwnOffice} and not ${isOpenExcept(confidentialCodes)}` },
-  { ...escalation, on: ['dissolved'], isLive: () => sql`${awaitsOnlyOwnOffice} and ${isOpenExcept(['election'])}` },
+  {
+    ...escalation,
+    on: ['dissolved'],
+    isLive: () => sql`${awaitsOnlyOwnOffice} and ${isOpenExcept(['election'])} and not ${isWithdrawnByOwner}`,
+  },
   {
     on: ['dissolved'],
     policy: 'follow',
     isLive: () => isFollowing,
-    countBy: 'case_id',
-    describe: (count) => ({
-      zh: `${count}件正由其他单位办理的事项将由上级跟进。`,
-      en: `The parent organisation will follow the open cases that others are handling (${count}).`,
+    ...byCase,
+    describe: (count, kinds) => ({
+      zh: `${count}件正由其他单位办理的事项${kinds.zh}将由上级跟进。`,
+      en: `The parent organisation will follow the ${count} open cases that others are handling${kinds.en}.`,
     }),
     run: (ctx, { from, into }) => moveTurns(ctx, from.id, into, isFollowing),
   },

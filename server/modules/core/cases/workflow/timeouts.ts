@@ -97,22 +97,41 @@ async function processTimeout(ctx: Context, services: Services, { county, id }: 
     )
   }
   if (findDueMachineStep(detail.defined, detail.life, today) !== undefined) await applyStep(ctx, services, detail, null)
-  else if (await isPendingAtEndedNode(ctx, detail)) await escalateAndReschedule(waits)
+  else if (
+    await passOnEndedTurns(
+      ctx,
+      detail,
+      waits.flatMap(({ side, day }) => (day !== '' && day < today ? side : [])),
+    )
+  )
+    await ctx.query(sql`update cases.case set look_on = ${addDays(today, 1)} where county = ${county} and id = ${id}`)
   else if ((await reassignTurns(ctx, detail)) || (due !== null && due.day >= today)) {
     await recomputeCaseDeadlines(ctx, detail)
     emitCaseMoved(ctx, detail)
   } else await escalateAndReschedule(waits.filter(({ day }) => day < today))
 }
 
-/** Checks whether the case is pending at a dissolved organisation. */
-async function isPendingAtEndedNode(ctx: Context, { county, id }: CaseDetail): Promise<boolean> {
-  const turns = await ctx.query(sql<{ nodeId: string }>`
-    select node_id from cases.turn where county = ${county} and case_id = ${id} and done_on is null and not raised and node_id is not null`)
+/**
+ * Gives each side that is pending at an ended organisation to a superior, once, and completes the ended organisation's turn.
+ * @param overdueSides these are escalated as usual
+ * @returns false if there is no such side
+ */
+async function passOnEndedTurns(ctx: Context, detail: CaseDetail, overdueSides: readonly string[]): Promise<boolean> {
+  const isPending = sql`county = ${detail.county} and case_id = ${detail.id} and done_on is null and node_id is not null`
+  const turns = await ctx.query(sql<{ side: string; nodeId: string }>`select side, node_id from cases.turn where ${isPending}`)
   const places = await findPlaces(
     ctx,
     turns.map(({ nodeId }) => nodeId),
   )
-  return places.some(({ ended }) => ended)
+  const endedIds = places.flatMap(({ id, ended }) => (ended ? id : []))
+  if (endedIds.length === 0) return false
+  const attendedSides = new Set(turns.flatMap(({ side, nodeId }) => (endedIds.includes(nodeId) ? [] : side)))
+  const endedSides = turns.map(({ side }) => side).filter((side) => !attendedSides.has(side))
+  await escalate(ctx, detail, [...endedSides, ...overdueSides])
+  await ctx.query(sql`
+    update cases.turn set done_on = ${dayOf(ctx.now)} where ${isPending} and node_id = any(${endedIds}::uuid[])
+      and side in (select side from cases.turn where ${isPending} and node_id <> all(${endedIds}::uuid[]))`)
+  return true
 }
 
 /**

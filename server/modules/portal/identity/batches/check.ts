@@ -5,6 +5,7 @@ import type { Words } from '#contract/vocabulary'
 import { listMemberLinks, type MemberLink } from '#modules/directory/members'
 import { isTopAdministrator } from '#modules/directory/organisations'
 import { type Context, type Node, type Post, type Services, sql } from '#platform'
+import { describeDeceasedHolder, listDeceasedIds } from '#modules/directory/persons'
 import { findRoleNodeError, findSeparationError } from '../posts.ts'
 
 export interface PostProposal {
@@ -116,6 +117,7 @@ export async function checkProposals(
   const membersById = new Map(members.map((member) => [member.id, member]))
   const membersByName = Map.groupBy(members, ({ name, phone }) => `${name} ${phone}`)
   const { byPhone, byMember } = await loadHolders(ctx, services, hashes, [...membersById.keys()])
+  const deceasedIds = await listDeceasedIds(ctx, [...membersById.keys(), ...[...byPhone.values()].map(({ id }) => id)])
   const earlierByPhone = Map.groupBy(earlier, ({ phone }) => phone)
 
   return proposals.map((proposal): CheckedProposal => {
@@ -138,6 +140,7 @@ export async function checkProposals(
       return result('failed', messages.phoneTaken)
     const isSame = (post: { role: Role; nodeId: string }) => post.role === role && post.nodeId === node.id
     if (holder.posts.some(isSame) || pending.some(isSame)) return result('unchanged')
+    if (deceasedIds.has(holder.id) || deceasedIds.has(member?.id ?? '')) return result('failed', describeDeceasedHolder(name))
     if (before.some((other) => isSame(other) && other.name === name)) return result('unchanged', messages.excluded)
     const problem = findProblem(proposal, holder) ?? findSeparationError([...holder.posts, ...pending], role)
     if (problem !== undefined) return result('failed', problem)

@@ -114,5 +114,7 @@ export async function serializeStaffSignIn(
   const step = pendingStepOf(state, address)
   const getsAlerts = account?.sessionId === sessionId && state.wasVerified && step !== 'suspended' && step !== 'network'
   const alertAt = getsAlerts ? await findLatestAlertTime(ctx, account.id) : undefined
-  return { staffSignIn: { step, idleMinutes: state.idleMinutes, passwordExpiresAt, alertAt } }
+  const deceased = sql`select from platform.session s join platform.account a on a.id = s.account_id where s.id = ${sessionId} and a.is_deceased`
+  const isDeceased = step === 'suspended' && (await ctx.find(deceased)) !== undefined
+  return { staffSignIn: { step, idleMinutes: state.idleMinutes, passwordExpiresAt, alertAt, ...(isDeceased && { isDeceased }) } }
 }

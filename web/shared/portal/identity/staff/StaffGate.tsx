@@ -132,7 +132,7 @@ export function StaffGate({ setAdmitted }: { setAdmitted: (isAdmitted: true) => 
   return (
     <GateDialog title={t(`staffSignIn.title.${shownStep}`)}>
       <LockAlert since={lock.activeAt} />
-      {!isOfflineUnlock && <p className="quiet">{t(`staffSignIn.intro.${shownStep}`)}</p>}
+      {!isOfflineUnlock && <p className="quiet">{t(`staffSignIn.intro.${me.staffSignIn?.isDeceased ? 'deceased' : shownStep}`)}</p>}
       {isOfflineUnlock ? (
         <UnlockWithPin lock={lock} onDone={check} />
       ) : shownStep === 'enrol' ? (
