@@ -58,8 +58,17 @@ export const putAssessments = operation({
   access: ledgerAccess,
   params: idParams('organisationId', 'batchId'),
   body: z.strictObject({
+    /** `version` is that of the member's account. Without it, the assessment supersedes any earlier one. */
     items: z
-      .array(z.strictObject({ memberId: Id, category: z.enum(categories), fen: Fen.nullable(), from: Month }))
+      .array(
+        z.strictObject({
+          memberId: Id,
+          category: z.enum(categories),
+          fen: Fen.nullable(),
+          from: Month,
+          version: z.int().min(0).optional(),
+        }),
+      )
       .min(1)
       .max(500),
     /** Needed for a year that is assessed already. */
@@ -71,7 +80,7 @@ export const putAssessments = operation({
     anew: z.literal(true).optional(),
   }),
   returns: Done,
-  fails: [...clerkErrors, 'NOT_ON_ROSTER', 'REASON_NEEDED', 'DATES_DISAGREE', 'TOO_FAR_AHEAD', 'ID_TAKEN'],
+  fails: [...clerkErrors, 'NOT_ON_ROSTER', 'REASON_NEEDED', 'DATES_DISAGREE', 'TOO_FAR_AHEAD', 'ID_TAKEN', 'STALE_VERSION'],
 })
 
 export const putCollection = operation({

@@ -82,6 +82,8 @@ export const DuesAccount = z.object({
   name: z.string(),
   /** Newest first. */
   assessments: z.array(DuesAssessment),
+  /** Grows with each assessment or relief. */
+  version: z.int(),
   /** Imported from the paper ledger. `monthly` is due from the month `from` until an assessment replaces it. */
   imported: z.object({ from: Month, monthly: z.int().nullable(), paidUntil: Month.nullable(), byName: z.string(), on: Day }).optional(),
   reliefs: z.array(z.object({ from: Month, until: Month, monthly: z.int() })),

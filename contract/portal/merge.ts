@@ -2,7 +2,7 @@
  * Three-way merge of concurrent edits. These pure functions run on both the phone and the server.
  *
  * Changes to different fields both apply. If both sides changed one field, the stored value stays and the other becomes a conflict for a
- * person to resolve; nothing is dropped silently. Attendance has its own precedence: being seen in the room wins.
+ * person to resolve; an agenda is merged item by item. Nothing is dropped silently. Attendance has its own precedence: being seen in the room wins.
  */
 import type { z } from 'zod'
 import type { AttendanceInput } from '../party-life/attendance.ts'
@@ -35,11 +35,39 @@ export function merge(base: Fields | undefined, mine: Fields, theirs: Fields): M
     } else if (base !== undefined && same(their, before)) merged.fields[field] = my
     else if (withinAMinute(my, their)) merged.fields[field] = their
     else {
-      merged.fields[field] = their
-      merged.conflicts.push({ field, mine: my, theirs: their })
+      const [ifMine, ifTheirs] = [mergeField(field, [before, my, their], 'mine'), mergeField(field, [before, my, their], 'theirs')]
+      merged.fields[field] = ifTheirs
+      if (same(ifMine, ifTheirs)) merged.taken.push(field)
+      else merged.conflicts.push({ field, mine: ifMine, theirs: ifTheirs })
     }
   }
   return merged
+}
+
+type Versions<Value> = readonly [base: Value, mine: Value, theirs: Value]
+type Winner = 'mine' | 'theirs'
+type Item = Fields & { id: string }
+
+const pick = <Value>([base, mine, theirs]: Versions<Value>, winner: Winner): Value =>
+  same(mine, base) || (winner === 'theirs' && !same(theirs, base)) ? theirs : mine
+
+/** Merges a field that both sides have changed. Only an agenda has parts; any other field takes the winner's value. */
+export function mergeField(field: string, versions: Versions<unknown>, winner: Winner): unknown {
+  if (field !== 'agenda' || !versions.every((each) => Array.isArray(each))) return versions[winner === 'mine' ? 1 : 2]
+  const [base, mine, theirs] = versions as Versions<Item[]>
+  const oldIds = (items: Item[]) => items.flatMap(({ id }) => (base.some((old) => old.id === id) ? id : []))
+  const isReordered = (items: Item[]) =>
+    !same(
+      oldIds(items),
+      oldIds(base).filter((id) => oldIds(items).includes(id)),
+    )
+  const keepsMyOrder = isReordered(mine) && (winner === 'mine' || !isReordered(theirs))
+  const ids = new Set((keepsMyOrder ? [...mine, ...theirs] : [...theirs, ...mine]).map(({ id }) => id))
+  return [...ids].flatMap((id) => {
+    const [old, my, their] = [base, mine, theirs].map((items) => items.find((item) => item.id === id))
+    if (!old || !my || !their) return pick([old, my, their], winner) ?? []
+    return Object.fromEntries(Object.keys(my).map((key) => [key, pick([old[key], my[key], their[key]], winner)]))
+  })
 }
 
 const timestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/

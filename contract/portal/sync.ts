@@ -87,6 +87,8 @@ export const Conflict = z.object({
   mine: z.unknown(),
   /** The stored value. */
   theirs: z.unknown(),
+  /** The record's version, to send with the choice. Absent for an attendance mark. */
+  version: z.int().optional(),
   byName: z.string(),
   deviceAt: Moment,
   receivedAt: Moment,
@@ -109,7 +111,7 @@ export const settleConflict = operation({
   summary: { zh: '处理同步冲突', en: 'Resolve a sync conflict' },
   access: { may: 'write:gathering', within: 'organisationId', afterEnd: true, expect: gatheringWriters },
   params: idParams('organisationId', 'conflictId'),
-  body: z.strictObject({ keep: z.enum(keeps) }),
+  body: z.strictObject({ keep: z.enum(keeps), version: z.int().optional() }),
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'STALE_VERSION'],
 })
@@ -222,7 +224,7 @@ export const documents: Readonly<Record<string, MergeableDocument>> = {
 }
 
 const fieldLabels: Readonly<Record<string, z.output<typeof Sentence>>> = {
-  title: { zh: '名称', en: 'title' },
+  title: { zh: '标题', en: 'title' },
   segments: { zh: '会议类型', en: 'meeting type' },
   groupId: { zh: '党小组', en: 'group' },
   mode: { zh: '方式', en: 'mode' },

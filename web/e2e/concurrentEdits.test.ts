@@ -5,12 +5,18 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { BodyIn } from '#contract/operation'
-import { getGathering, putGathering } from '#contract/party-life/meetings'
+import { getGathering, putGathering, startGathering } from '#contract/party-life/meetings'
 import { getPlanBasis, putSeries } from '#contract/party-life/plans'
 import { demoId } from '#modules/directory/organisations'
 import { addDays, dayOf } from '#rules'
+import { putRecord } from '#contract/party-life/record'
+import { putAttendance } from '#contract/party-life/attendance'
+import { putReply } from '#contract/administration/forms'
+import { me } from '#contract/portal/identity'
 import { type Person, signInByName } from '../../server/test/harness/person.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
+import { designOf, publish, replyTo } from '../../server/test/drivers/forms.ts'
+import { deskOf } from '../../server/test/fixtures/offices.ts'
 
 let site: TestSite
 /** The second user, who makes concurrent changes through the API. */
@@ -78,13 +84,14 @@ test('the console plan form lists each field that another user changed', async (
   await change({ plannedEnd: `${tomorrow()}T21:00:00+08:00`, mode: 'HYBRID' })
   await page.keyboard.press('Control+Enter')
   const both = page.getByRole('alert').filter({ hasText: '已被他人修改' })
-  await both.getByRole('row', { name: /^结束时间 — 21:00/ }).waitFor()
+  await both.getByRole('row', { name: /^结束时间 未修改 21:00/ }).waitFor()
   await both.getByRole('row', { name: /^方式/ }).waitFor()
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'console-meanwhile')
   expect(await now()).toMatchObject({ place: '活动室', plannedEnd: expect.anything() as string })
-  await page.getByRole('button', { name: '采用最新版本' }).click()
-  expect(await page.getByLabel('结束时间（选填）', { exact: true }).inputValue()).toBe('21:00')
+  await page.getByRole('button', { name: '合并，继续编辑' }).click()
+  await page.getByRole('button', { name: /^保存/ }).click()
+  await expect.poll(now).toMatchObject({ place: '村委会', mode: 'HYBRID', plannedEnd: expect.anything() as string })
 })
 
 test('the console plan form parses or rejects unfinished input on submit', async () => {
@@ -126,6 +133,65 @@ test('the phone plan form merges changes that others made while it was open', as
   await triggerRefetch(phone, id)
   await phone.getByRole('button', { name: '保存', exact: true }).click()
   await expect.poll(now).toMatchObject({ title: '修上段水渠', place: '村委会' })
+})
+
+test('the phone plan form stays open if both users changed one field, and keeps the other changes of both', async () => {
+  const { id, now, change } = await planGathering()
+  const phone = await site.openAs('李阿普', `/meetings/${organisationId}/${id}/edit`)
+  await phone.getByLabel('标题').fill('修上段水渠')
+  await phone.getByLabel('地点').fill('渠首')
+  await change({ place: '村委会', mode: 'HYBRID' })
+  await phone.getByRole('button', { name: '保存', exact: true }).click()
+  await phone.locator('.conflict').getByText('村委会').waitFor()
+  await saveScreenshot(phone, 'phone-plan-conflict')
+  await phone.getByRole('button', { name: '保留我的版本' }).click()
+  await phone.getByRole('button', { name: '保存', exact: true }).click()
+  await expect.poll(now).toMatchObject({ title: '修上段水渠', place: '渠首', mode: 'HYBRID' })
+})
+
+test('the phone shows a colleague’s changes to the minutes before the user signs, and merges them topic by topic', async () => {
+  const params = { organisationId, gatheringId: crypto.randomUUID() }
+  const [day, agenda] = [
+    addDays(dayOf(new Date()), -1),
+    ['修水渠', '巡边排班'].map((title) => ({ id: crypto.randomUUID(), title, note: '' })),
+  ]
+  const [start, end] = [`${day}T19:30:00+08:00`, `${day}T20:30:00+08:00`]
+  const plan = { title: '主题党日', segments: [{ id: crypto.randomUUID(), kind: 'THEME_DAY' as const }], mode: 'ONSITE' as const }
+  await recorder.call(putGathering, { params, body: { ...plan, plannedStart: start, agenda } })
+  const { roster } = await recorder.call(startGathering, { params, body: { at: start } })
+  const now = () => recorder.call(getGathering, { params })
+  const rows = roster.map(({ memberId }) => ({ memberId, state: 'PRESENT_ONSITE' as const, deviceAt: start }))
+  await recorder.call(putAttendance, { params, body: { rows } })
+  const record = { actualStart: start, actualEnd: end, hostId: roster[0]?.memberId ?? '', agenda, minutes: '初稿' }
+  await recorder.call(putRecord, { params, body: { ...record, version: (await now()).version } })
+
+  const phone = await site.openAs('李阿普', `/meetings/${organisationId}/${params.gatheringId}/record`)
+  await phone.getByLabel('讨论情况').first().fill('月底前动工')
+  const theirs = agenda.map((item, n) => (n === 1 ? { ...item, note: '每周两班' } : item))
+  await recorder.call(putRecord, { params, body: { ...record, agenda: theirs, minutes: '定稿', version: (await now()).version } })
+  await phone.getByRole('button', { name: '签名并保存' }).click()
+  await phone.locator('.conflict').getByText('每周两班').waitFor()
+  await saveScreenshot(phone, 'phone-minutes-conflict')
+  await phone.getByRole('button', { name: '合并，继续编辑' }).click()
+  await phone.getByRole('button', { name: '签名并保存' }).click()
+  await expect.poll(now).toMatchObject({ minutes: '定稿', agenda: [{ note: '月底前动工' }, { note: '每周两班' }] })
+})
+
+test('the phone shows the answers of a unit’s reply that was refused because a colleague answered first', async () => {
+  const secretary = await signInByName(site.app, '李阿普', 'BRANCH_SECRETARY')
+  const fields = [{ key: 'need', label: '修缮需求', type: 'TEXT' as const, required: true }]
+  const town = await signInByName(site.app, '周丽萍', 'COMMITTEE_ADMIN')
+  const townId = (await town.call(me)).posts.find(({ role }) => role === 'COMMITTEE_ADMIN')?.organisationId ?? ''
+  const form = await publish(deskOf(town, townId), designOf({ audience: 'ORGANISATIONS', approvals: ['SUPERIOR'], fields }))
+  const phone = await site.openAs('白云芬', `/forms/${form.id}`)
+  await phone.getByLabel('修缮需求').fill('屋顶漏雨')
+  const first = await secretary.call(putReply, replyTo(form.id, { need: '更换门窗' }))
+  await phone.getByRole('button', { name: '提交', exact: true }).click()
+  await phone.getByText('限填一次').first().waitFor()
+  await phone.reload()
+  await phone.getByText('屋顶漏雨').waitFor()
+  await saveScreenshot(phone, 'phone-refused-reply')
+  expect(await phone.getByRole('link', { name: '查看已提交的记录' }).getAttribute('href')).toContain(first.id)
 })
 
 test('in large-text mode a long conflict fits the phone, and its values use the full width', async () => {

@@ -7,7 +7,7 @@ const exceptions: Readonly<Record<string, string>> = {
   'only creates or appends': `
     analytics.putApiKey announcements.forwardAnnouncement appointments.putBatch assessments.calibrateMark assessments.draftAssessment
     assessments.putDraw assessments.putSessionNote cadres.decideAge cadres.openFromRoster cadres.openSealed conferences.putConference
-    dues.putAssessments dues.putCollection dues.putEntry dues.putMyOrder duties.putReminders floating.putDoorCheck
+    dues.putCollection dues.putEntry dues.putMyOrder duties.putReminders floating.putDoorCheck
     floating.rotateIssuerKey incidents.putAlert incidents.putFieldUpdate incidents.putIncident incidents.putInstruction
     incidents.startDrill jurisdictions.requestEmergency knowledge.askSuperior library.putAsset library.putAssetComment
     meetings.amendGathering meetings.putContribution meetings.putHomeVisit news.putSubmission papers.printPass papers.putDutySummaryExport
@@ -30,7 +30,7 @@ const exceptions: Readonly<Record<string, string>> = {
     partnerships.claimWish privacy.answerPrivacyRequest provisions.confirmDefaults quality.confirmRecord ratings.putMyRating
     ratings.putRating ratings.putReceiptRating reports.answerReport reviews.putBallot reviews.putMyToken services.confirmCatalogue
     setup.adoptStarterContent setup.finishSetup setup.initialise statistics.countStatistics statistics.lockStatistics study.finishChapter
-    study.withdrawPack sync.settleConflict terminals.recordRepair training.checkIn training.requestLeave training.startAttempt`,
+    study.withdrawPack terminals.recordRepair training.checkIn training.requestLeave training.startAttempt`,
   'sets one value with one click': `
     agencies.putCharge analytics.pinAnalysis floating.openToGuests imports.putRosterChanges integrations.putLinkNotifications
     knowledge.putWithdrawal library.putAudioTrack live.putReplay meetings.answerNotice meetings.decideContribution news.putFavourite
@@ -45,8 +45,8 @@ const exceptions: Readonly<Record<string, string>> = {
     study.putCourseDocument`,
   'has its own check, such as `seen` or `revision`, or merges row by row': `
     assessments.answerAppointment assessments.putPad assessments.putScheme cases.moveMyCase cases.takeFollowedStep cases.takeStep
-    cases.takeSteps forms.putForm forms.returnReply imports.putRow meetings.putAttendance packages.putPackage partners.moveGivenCase
-    registers.putEntries statistics.takeItem sync.putAct training.putRollCall training.saveResponses`,
+    cases.takeSteps dues.putAssessments forms.putForm forms.returnReply imports.putRow meetings.putAttendance packages.putPackage
+    partners.moveGivenCase registers.putEntries statistics.takeItem sync.putAct training.putRollCall training.saveResponses`,
   'the live state of a device or a room': `
     assessments.putSessionItem cases.putLease exhibition.stepKiosk floating.bindPass live.putLiveChunk notifications.putPush
     packages.putDeviceKey rooms.enterAsGuest rooms.enterRoom rooms.putAllMuted rooms.putMute rooms.putPicture rooms.putRecording

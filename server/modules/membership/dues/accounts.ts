@@ -243,6 +243,7 @@ export async function serializeDuesAccount(ctx: Context, secrets: Secrets, accou
     ...(opening && {
       imported: { from: opening.from, monthly: opening.monthly, paidUntil: opening.paidUntil, byName: opening.byName, on: opening.on },
     }),
+    version: written.length,
     reliefs: reliefsIn(written),
     months: months.map((each) => ({ ...each, home: homeIn(each.month) })),
     paidUntil: account.paidUntil,

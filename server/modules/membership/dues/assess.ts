@@ -15,6 +15,7 @@ import {
   type Secrets,
   sql,
   validationError,
+  domainError,
 } from '#platform'
 import {
   validateDuesDeclaration,
@@ -157,6 +158,15 @@ function assertValidAssessment(
     )
 }
 
+function reassessedError({ written, name }: Account): DomainError {
+  const byName = written.at(-1)?.byName ?? ''
+  return domainError(
+    'STALE_VERSION',
+    `${byName}刚刚调整了${name}的党费核定，本次未保存。请核对本页的最新核定，仍需调整的请再次提交。`,
+    `${byName} has just reassessed ${name}, so this was not saved. Check the latest assessment on this page, and submit again if needed.`,
+  )
+}
+
 /**
  * Saves a batch of assessments and notifies the members. Atomic and idempotent.
  * @throws DomainError NOT_ON_ROSTER, REASON_NEEDED, DATES_DISAGREE, TOO_FAR_AHEAD, ID_TAKEN
@@ -174,6 +184,7 @@ export async function assessDues(ctx: Context, secrets: Secrets, branch: Node, b
       if (existing.from === from && stored.category === category && stored.fen === fen) return []
       throw new DomainError('ID_TAKEN')
     }
+    if (item.version !== undefined && item.version !== account.written.length) throw reassessedError(account)
     assertValidAssessment(item, input, when)
     const secret: AssessmentSecret = { category, fen, percent, sentence, reason: input.reason ?? '' }
     const sealed = secrets.seal(JSON.stringify(secret))

@@ -40,7 +40,7 @@ const townOrganisation = (name: string, kind: TestOrganisation['kind'] = 'BRANCH
   county: '532530',
 })
 const otherCountyBranch = '丙村党支部'
-const names = Array.from({ length: 17 }, (_, n) => `第${n}党支部`)
+const names = Array.from({ length: 18 }, (_, n) => `第${n}党支部`)
 const secondTown: TestOrganisation[] = [
   { ...townOrganisation('丁镇党委', 'GRASSROOTS_COMMITTEE'), above: '甲县委' },
   { ...townOrganisation('丁村党总支', 'GENERAL_BRANCH'), above: '丁镇党委' },
@@ -185,6 +185,15 @@ test('dues are assessed once a year and a change needs a reason; a new member pa
   expect(await collectDues(clerk, branch, [one])).toMatchObject([{ fen: 3000 }])
   expect(await refused({ from: '2026-07' }, anew)).toBe('DATES_DISAGREE body.anew')
   expect(await listTaskKinds(member)).toEqual([])
+})
+
+test('a reassessment is refused if a colleague has reassessed the member since the account was read', async () => {
+  const { clerk, one, batch } = await newBranch(1)
+  const item = { memberId: one, category: 'FARMER' as const, fen: 20, from: '2026-06', version: 0 }
+  await clerk.call(contract.putAssessments, { params: batch(), body: { items: [item] } })
+  const request = (version: number) => ({ params: batch(), body: { items: [{ ...item, fen: 50, version }], reason: '本人申请' } })
+  expect(await clerk.refusal(contract.putAssessments, request(0))).toMatchObject({ code: 'STALE_VERSION' })
+  await clerk.call(contract.putAssessments, request(1))
 })
 
 test('a backdated assessment ends where the next one begins', async () => {

@@ -8,18 +8,8 @@ import { type Conflict, documents, nameOfField } from '#contract/portal/sync'
 import { operations } from '#contract'
 import { getGatheringSummaries } from '#modules/party-life/meetings'
 import { findNode } from '#modules/directory/organisations'
-import {
-  type Caller,
-  domainError,
-  type Context,
-  DomainError,
-  listPostHolders,
-  type Node,
-  type Services,
-  sql,
-  notifyAll,
-  holdFiles,
-} from '#platform'
+import { domainError, type Context, DomainError, listPostHolders, type Node, type Services, sql, notifyAll, holdFiles } from '#platform'
+import { mergeField } from '#contract/portal/merge'
 import type { IncomingCommand } from './incomingCommand.ts'
 
 type ConflictView = z.output<typeof Conflict>
@@ -89,31 +79,52 @@ interface ConflictRow extends Omit<ConflictView, 'recordTitle' | 'fieldName'> {
 
 const columns = sql`id, organisation_id, gathering_id as "recordId", field, mine, theirs, by_name, device_at, received_at`
 
+/** Reads a conflict's record as it is now, because it may have changed again. Undefined for an attendance mark. */
+async function findCurrent(ctx: Context, perform: Services['perform'], row: ConflictRow) {
+  const document = documents[row.operation]
+  if (document === undefined) return undefined
+  const params = { organisationId: row.organisationId, [document.named]: row.recordId }
+  const gathering = (await perform(ctx, document.read, ctx.caller, { params })) as z.output<typeof Gathering>
+  const content = document.content(gathering)
+  const theirs = content[row.field]
+  const mine = mergeField(row.field, [row.theirs, row.mine, theirs], 'mine')
+  return { params, content, mine, theirs, version: gathering.version }
+}
+
 /** Lists up to 200 open conflicts of an organisation, oldest first. */
-export async function listConflicts(ctx: Context, node: Node): Promise<{ items: ConflictView[] }> {
-  const rows = await ctx.query(sql<Omit<ConflictRow, 'operation'>>`
-    select ${columns} from sync.conflict where county = ${node.county} and organisation_id = ${node.id} and settled_at is null
+export async function listConflicts(ctx: Context, perform: Services['perform'], node: Node): Promise<{ items: ConflictView[] }> {
+  const rows = await ctx.query(sql<ConflictRow>`
+    select ${columns}, operation from sync.conflict where county = ${node.county} and organisation_id = ${node.id} and settled_at is null
     order by received_at, id limit 200`)
   const about = await getGatheringSummaries(
     ctx,
     rows.map(({ recordId: gatheringId }) => ({ county: node.county, gatheringId })),
   )
-  return {
-    items: rows.map((row) => ({
-      ...row,
+  const items: ConflictView[] = []
+  for (const row of rows) {
+    const { operation: _operation, ...conflict } = row
+    const current = await findCurrent(ctx, perform, row)
+    items.push({
+      ...conflict,
+      ...(current && { mine: current.mine, theirs: current.theirs, version: current.version }),
       recordTitle: about.get(row.recordId)?.title ?? '',
       fieldName: nameOfField(row.field),
-    })),
+    })
   }
+  return { items }
 }
 
-/** Resolves a conflict. THEIRS keeps the stored value; MINE writes the offline value as the resolving user. Idempotent. */
+/**
+ * Resolves a conflict. THEIRS keeps the stored value; MINE writes the offline value as the resolving user. Idempotent.
+ * @throws DomainError STALE_VERSION if MINE would replace a later value than that of `version`
+ */
 export async function settleConflict(
   ctx: Context,
   perform: Services['perform'],
   node: Node,
   conflictId: string,
   keep: 'MINE' | 'THEIRS',
+  version?: number,
 ): Promise<void> {
   const { county, id: nodeId, path } = node
   const row = await ctx.get(sql<ConflictRow & { kept: string | null }>`
@@ -127,27 +138,22 @@ export async function settleConflict(
       'This conflict is already resolved. Edit the minutes to make further changes.',
     )
   }
-  if (keep === 'MINE') await applyOfflineValue(ctx, perform, row)
+  if (keep === 'MINE') await applyOfflineValue(ctx, perform, row, version)
   await ctx.query(sql`
     update sync.conflict set settled_at = ${ctx.now}, settled_by = ${ctx.account.id}, kept = ${keep} where county = ${county} and id = ${conflictId}`)
   ctx.emit({ type: 'sync.conflict.settled', county, nodeId, path, subjectId: conflictId, data: { gatheringId: row.recordId, keep } })
   ctx.audit({ operation: 'sync.settleConflict', county, subjectId: row.recordId, rows: 1 })
 }
 
-async function applyOfflineValue(ctx: Context, perform: Services['perform'], row: ConflictRow): Promise<void> {
-  const caller: Caller = ctx.caller
-  const document = documents[row.operation]
-  const params = { organisationId: row.organisationId, [document?.named ?? 'gatheringId']: row.recordId }
+async function applyOfflineValue(ctx: Context, perform: Services['perform'], row: ConflictRow, version: number | undefined): Promise<void> {
   if (row.field === 'attendance') {
     const { memberId, state, leaveReason, deviceAt } = row.mine as Record<string, unknown>
-    await perform(ctx, putAttendance, caller, { params, body: { rows: [{ memberId, state, leaveReason, deviceAt }] } })
+    const params = { organisationId: row.organisationId, gatheringId: row.recordId }
+    await perform(ctx, putAttendance, ctx.caller, { params, body: { rows: [{ memberId, state, leaveReason, deviceAt }] } })
     return
   }
-  const operation = operations.find(({ id }) => id === row.operation)
-  if (document === undefined || operation === undefined) throw new Error(`${row.operation} is not a mergeable document`)
-  const gathering = (await perform(ctx, document.read, caller, { params })) as z.output<typeof Gathering>
-  await perform(ctx, operation, caller, {
-    params,
-    body: { ...document.content(gathering), [row.field]: row.mine, version: gathering.version },
-  })
+  const [operation, current] = [operations.find(({ id }) => id === row.operation), await findCurrent(ctx, perform, row)]
+  if (current === undefined || operation === undefined) throw new Error(`${row.operation} is not a mergeable document`)
+  const body = { ...current.content, [row.field]: current.mine, version: version ?? current.version }
+  await perform(ctx, operation, ctx.caller, { params: current.params, body })
 }

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import { askLeave, putAttendance, signInToGathering } from '#contract/party-life/attendance'
 import { type Case, numberInParts, openCase } from '#contract/core/cases'
 import { getGathering, type Gathering } from '#contract/party-life/meetings'
-import { type Fields, type Mark, merge, mergeMarks, type Seen } from '#contract/portal/merge'
+import { type Fields, type Mark, merge, mergeMarks, type Seen, same } from '#contract/portal/merge'
 import { documents, nameOfField } from '#contract/portal/sync'
 import { isAgency } from '#contract/roles'
 import { findPlaces, successorOf } from '#modules/directory/agencies'
@@ -91,8 +91,11 @@ async function mergeDocument(perform: Perform, ctx: Context, command: IncomingCo
   if (gathering === undefined) return doneResult(await perform(ctx, operation, caller, { params: act.params, body: mine }))
   const { fields, taken, conflicts } = merge(isFields(act.base) ? act.base : undefined, mine, content(gathering))
   try {
-    const body = { ...fields, version: gathering.version }
-    const answer = await perform(ctx, operation, caller, { params: act.params, body })
+    // After a conflict, the record is not what its author wrote. They do not sign it, and a write without a change would remove signatures.
+    const { sign: _sign, ...unsigned } = fields
+    const body = { ...(conflicts.length > 0 ? unsigned : fields), version: gathering.version }
+    const isUnchanged = conflicts.length > 0 && same(unsigned, content(gathering))
+    const answer = isUnchanged ? gathering : await perform(ctx, operation, caller, { params: act.params, body })
     for (const { field, mine: my, theirs } of conflicts) await recordConflict(ctx, command, { field, mine: my, theirs })
     if (conflicts.length > 0)
       return { outcome: 'CONFLICT', said: conflictMessage(conflicts.map(({ field }) => field)), problem: null, answer }

@@ -20,9 +20,9 @@ export function routes(services: Services): RouteHandler[] {
   return [
     handleInBatches(contract.putAct, maxBatchSize, (ctx, calls) => executeCommandBatch(services, ctx, calls)),
     handle(contract.getShelf, (ctx, { query }) => getSnapshotPage(ctx, services.perform, query.since)),
-    handle(contract.listConflicts, (ctx, { node }) => listConflicts(ctx, node)),
+    handle(contract.listConflicts, (ctx, { node }) => listConflicts(ctx, services.perform, node)),
     handle(contract.settleConflict, (ctx, { node, params, body }) =>
-      done(settleConflict(ctx, services.perform, node, params.conflictId, body.keep)),
+      done(settleConflict(ctx, services.perform, node, params.conflictId, body.keep, body.version)),
     ),
     handle(packages.getPackageKeys, () => Promise.resolve(platformKeys(services.secrets))),
     handle(packages.putDeviceKey, (ctx, { body }) => putDeviceKey(ctx, services.secrets, body)),

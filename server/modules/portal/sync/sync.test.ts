@@ -175,6 +175,26 @@ describe('a device clock that is wrong', () => {
   })
 })
 
+test('offline minutes that conflict are not signed by their author, and leave the stored signature', async () => {
+  const read = () => secretary.call(meetings.getGathering, { params })
+  const before = await read()
+  const base = documents[recording.putRecord.id]?.content(before)
+  const record = {
+    ...base,
+    actualEnd: new Date(Date.parse(before.actualStart ?? '') + 30_000).toISOString(),
+    hostId: roster[0],
+    sign: true,
+  }
+  await secretary.call(recording.putRecord, {
+    params,
+    body: { ...record, minutes: '书记的记录', version: before.version } as never,
+  })
+  const signed = await read()
+  const sent = buildCommand(recorder, recording.putRecord, { body: { ...record, minutes: '记录员的记录' }, base })
+  expect(await recorder.call(putAct, sent)).toMatchObject({ outcome: 'CONFLICT' })
+  expect(await read()).toEqual(signed)
+})
+
 describe('two edits of a plan', () => {
   const plan = async () => {
     const where = { organisationId: params.organisationId, gatheringId: randomUUID() }
@@ -214,6 +234,37 @@ describe('two edits of a plan', () => {
     expect(await secretary.call(meetings.getGathering, { params: where })).toMatchObject({ title: '护边', place: '学习室' })
     expect(await secretary.refusal(settleConflict, { params: one, body: { keep: 'THEIRS' } })).toMatchObject({ code: 'WRONG_STATE' })
     expect((await secretary.call(listConflicts, { params: at })).items.filter((c) => c.id === one.conflictId)).toEqual([])
+  })
+
+  test('of the agenda conflict only in the item that both changed, and the choice sees and keeps later changes', async () => {
+    const { where, base: first } = await plan()
+    const ids = [randomUUID(), randomUUID(), randomUUID()]
+    const agendaOf = (...titles: string[]) => titles.map((title, n) => ({ id: ids[n], title, note: '' }))
+    async function store(...titles: string[]) {
+      const { version } = await secretary.call(meetings.getGathering, { params: where })
+      await secretary.call(meetings.putGathering, { params: where, body: { ...first, agenda: agendaOf(...titles), version } as never })
+    }
+    await store('甲', '乙二', '丙二')
+    const base = { ...first, agenda: agendaOf('甲', '乙', '丙') }
+    const sent = buildCommand(recorder, meetings.putGathering, {
+      params: where,
+      body: { ...base, agenda: agendaOf('甲一', '乙一', '丙') },
+      base,
+    })
+    expect(await recorder.call(putAct, sent)).toMatchObject({ outcome: 'CONFLICT', answer: { agenda: agendaOf('甲一', '乙二', '丙二') } })
+    const at = { organisationId: params.organisationId }
+    const findOpen = async () => (await secretary.call(listConflicts, { params: at })).items.find((c) => c.recordId === where.gatheringId)
+    const keepMine = (open: { id: string; version?: number | undefined } | undefined) => ({
+      params: { ...at, conflictId: open?.id ?? '' },
+      body: { keep: 'MINE' as const, version: open?.version },
+    })
+    const stale = await findOpen()
+    await store('甲一', '乙三', '丙三')
+    expect(await secretary.refusal(settleConflict, keepMine(stale))).toMatchObject({ code: 'STALE_VERSION' })
+    const open = await findOpen()
+    expect(open).toMatchObject({ theirs: agendaOf('甲一', '乙三', '丙三') })
+    await secretary.call(settleConflict, keepMine(open))
+    expect(await secretary.call(meetings.getGathering, { params: where })).toMatchObject({ agenda: agendaOf('甲一', '乙一', '丙三') })
   })
 })
 

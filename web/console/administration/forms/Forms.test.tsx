@@ -34,7 +34,7 @@ test('publishing shows the old and the new words of each reworded field', async 
   await saveDraft(office, designIn('万元', '公顷'), id)
   await render(`/console/forms?design=${id}`, user)
   await press('发布表单')
-  await expect.poll(() => textsOf('fieldset.inset label')).toEqual(['“金额（元）”改为“金额（万元）”', '“面积（亩）”改为“面积（公顷）”'])
+  await expect.poll(() => textsOf('section.inset label')).toEqual(['“金额（元）”改为“金额（万元）”', '“面积（亩）”改为“面积（公顷）”'])
 })
 
 test('the reply list and the reply show an earlier answer with the words that it answered', async () => {

@@ -27,7 +27,13 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
   const t = useT()
   const localize = useLocalize()
   const saving = useAction(putHolidaySchedule)
-  const edit = useFormValues({ ...initial, version })
+  const edit = useFormValues({
+    year: initial.year,
+    source: initial.source,
+    holidays: initial.holidays,
+    workdays: initial.workdays,
+    version,
+  })
   const { value: draft, change } = edit
   const [submitted, setSubmitted] = useState(false)
   const { year, source, holidays, workdays } = draft

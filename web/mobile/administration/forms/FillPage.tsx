@@ -1,5 +1,5 @@
 import { type ReactElement, useState } from 'react'
-import { Redirect, useLocation, useSearchParams } from 'wouter'
+import { Redirect, useLocation, useSearchParams, Link } from 'wouter'
 import { getMyForm, listMyForms } from '#contract/administration/forms'
 import { type Answers, getAttachedFiles } from '#procedures'
 import { FormIntro } from '../../../shared/administration/forms/FormIntro.tsx'
@@ -21,6 +21,7 @@ import { discardAttachment } from './attachments.ts'
 import { draftKeyOf, isReplyTo, useUnsentReplies } from './localReplies.ts'
 import { ReplyForm } from './ReplyForm.tsx'
 import { SurveyForm } from './SurveyForm.tsx'
+import { ReplyAnswers } from '../../../shared/administration/forms/ReplyView.tsx'
 
 /** Takes the form from the user's list, which each sync stores, so that it also opens for the first time without a network. */
 export function FillPage({ formId }: { formId: string }): ReactElement {
@@ -57,14 +58,27 @@ function LoadedForm({ form }: { form: FillableForm }): ReactElement {
   // Read once: the reply being written also passes through the outbox, and becomes a draft.
   const [unsent] = useState(useUnsentReplies().filter((reply) => isReplyTo(reply, form) && reply.revision === 0))
   const [hasDraft, setHasDraft] = useState(() => loadDraft(accountId, draftKeyOf(form)) !== null)
-  const [replyId] = useState(() => unsent.find(({ state }) => state === 'rejected')?.id ?? newId())
+  const rejected = unsent.find(({ state }) => state === 'rejected')
+  const [replyId] = useState(() => rejected?.id ?? newId())
   function discardDraft(): void {
     for (const { fileId } of getAttachedFiles((loadDraft(accountId, draftKeyOf(form)) ?? {}) as Answers)) discardAttachment(fileId)
     saveDraft(accountId, draftKeyOf(form), null)
     setHasDraft(false)
   }
   const existingId = form.replyId ?? unsent.find(({ state }) => state === 'queued')?.id
-  if (existingId !== undefined && !design.repeatable) return <Redirect to={`/forms/replies/${existingId}`} replace />
+  if (existingId !== undefined && !design.repeatable) {
+    const href = `/forms/replies/${existingId}`
+    if (rejected?.version !== form.version || existingId === replyId) return <Redirect to={href} replace />
+    return (
+      <Page title={design.title} back="/forms">
+        <p className="card wait-edge">{t('officeForms.alreadyAnswered')}</p>
+        <ReplyAnswers design={design} answers={rejected.answers} />
+        <Link href={href} className="button wide">
+          {t('officeForms.toExisting')}
+        </Link>
+      </Page>
+    )
+  }
   return (
     <Page key={String(hasDraft)} title={design.title} back="/forms">
       <FormIntro form={form} />

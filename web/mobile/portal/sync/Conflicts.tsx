@@ -31,8 +31,8 @@ function ConflictCard({ conflict }: { conflict: Conflict }) {
   const localize = useLocalize()
   const language = useLanguage()
   const { run, busy, problem } = useAction(settleConflict)
-  const { organisationId, id: conflictId, mine, theirs, byName, deviceAt } = conflict
-  const settle = (keep: 'MINE' | 'THEIRS') => void run({ params: { organisationId, conflictId }, body: { keep } }).catch(() => {})
+  const { organisationId, id: conflictId, mine, theirs, byName, deviceAt, version } = conflict
+  const settle = (keep: 'MINE' | 'THEIRS') => void run({ params: { organisationId, conflictId }, body: { keep, version } }).catch(() => {})
   return (
     <article className="card">
       <h2>{conflict.recordTitle}</h2>

@@ -146,6 +146,8 @@ export function ReassessDuesForm({ account, organisationId }: { account: Account
   const { category = null, fen = null } = account.assessments[0] ?? {}
   const [typed, setTyped] = useState(() => toFormInput({ category, fen, from: thisMonth() }))
   const item = toRequestItem(typed, useWhen())
+  /** The version at which the form opened. After a save or a conflict, the page loads and shows the latest one. */
+  const [openedVersion, setOpenedVersion] = useState<number | undefined>(account.version)
   return (
     <CollapsibleForm
       title={t('dues.assess.change')}
@@ -155,11 +157,11 @@ export function ReassessDuesForm({ account, organisationId }: { account: Account
         call(putAssessments, {
           params: { organisationId, batchId },
           body: {
-            items: item === undefined ? [] : [{ memberId: account.memberId, ...item }],
+            items: item === undefined ? [] : [{ memberId: account.memberId, ...item, version: openedVersion ?? account.version }],
             reason: field('reason'),
             anew: field('anew') === '' ? undefined : true,
           },
-        })
+        }).finally(() => setOpenedVersion(undefined))
       }
     >
       <AssessmentFields typed={typed} onChange={setTyped} />

@@ -119,7 +119,6 @@ export function useRecordForm(gathering: Gathering, draft: FormState<RecordValue
     change,
     /** True if another user changed the record during editing. The user must choose a version before saving. */
     isOvertaken: draft.changed && !same(record.upon, upon),
-    keepMine: () => change({ upon }),
     /** @param now the latest gathering, if it has been refetched */
     body: (now = gathering) => toRequestBody(record, now),
     error: (name: string) => problem?.of(`body.${name}`),

@@ -18,7 +18,7 @@ export function RewordingChoices({ rewordings, value, onChange }: RewordingChoic
       <b>{t('formDesigner.reworded.title')}</b>
       <p className="quiet">{t('formDesigner.reworded.hint')}</p>
       <Checkbox.Group
-        className="stack"
+        style={{ display: 'grid', gap: 8 }}
         value={[...value]}
         onChange={onChange}
         options={rewordings.map(({ path, within, before, after }) => ({

@@ -1,12 +1,11 @@
 /** Editor for the minutes (记录). The draft is stored in this browser tab, and Ctrl-S saves it to the server. */
 import { Button } from 'antd'
 import { useEffect, useRef } from 'react'
-import { ballots, resolutionKinds } from '#contract/party-life/meetings'
 import { same } from '#contract/portal/merge'
 import { putRecord } from '#contract/party-life/record'
 import { proposedEnd } from '#rules'
 import { type Gathering, useRefetchGathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
-import { useT, translate } from '../../../../shared/i18n.ts'
+import { useT } from '../../../../shared/i18n.ts'
 import { type RecordValues, useSavedRecord, useRecordForm, snapshotRecord } from '../../../../shared/party-life/meetings/record.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
@@ -18,7 +17,7 @@ import { GatheringAttachments } from '../../../../shared/GatheringAttachments.ts
 import { isPhoto } from '../../../../shared/party-life/meetings/PhotoGrid.tsx'
 import { AttachmentsField } from '../../../ui/field/AttachmentsField.tsx'
 import { Speeches } from './Speeches.tsx'
-import { type FieldTexts, GatheringConflict } from './GatheringConflict.tsx'
+import { RecordConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
 
 const endOf = ({ actualStart, plannedStart, plannedEnd }: Gathering, now: string) =>
   proposedEnd(actualStart ?? plannedStart, plannedEnd, now)
@@ -59,14 +58,7 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
       <header>
         <h3>{t('console.minutes.title')}</h3>
       </header>
-      {isOvertaken && (
-        <GatheringConflict
-          mine={toFieldTexts(record, gathering)}
-          theirs={toFieldTexts(stored, gathering)}
-          onKeepMine={recording.keepMine}
-          onTake={() => draft.clear()}
-        />
-      )}
+      {isOvertaken && <RecordConflict recording={recording} saved={stored} />}
       <fieldset>
         <Fields fields={fields} value={record} change={change} error={error} />
       </fieldset>
@@ -119,26 +111,4 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
       </div>
     </form>
   )
-}
-
-/** Formats each field as text for the conflict view. */
-function toFieldTexts(record: RecordValues, { roster }: Gathering): FieldTexts<RecordValues['upon']> {
-  const { day, from, until, hostId, agenda, speeches, minutes, votes, files, lateReason } = record
-  const nameOf = (id: string) => roster.find(({ memberId }) => memberId === id)?.name ?? ''
-  return {
-    actualStart: `${day} ${from}`,
-    actualEnd: until,
-    hostId: nameOf(hostId),
-    agenda: agenda.map((item) => `${item.title}\n${item.note}`).join('\n\n'),
-    speeches: speeches.map(({ memberId, gist }) => `${nameOf(memberId)} ${gist}`).join('\n'),
-    minutes,
-    resolutions: votes
-      .map(({ title, kind, ballot, agree, against, abstain, writtenOpinions, papers }) => {
-        const counts = [agree, against, abstain, writtenOpinions, ...Object.values(papers ?? {})]
-        return [title, translate(resolutionKinds.words[kind]), translate(ballots.words[ballot]), counts.join('/')].join(' · ')
-      })
-      .join('\n'),
-    fileIds: files.map(({ name }) => name).join('\n'),
-    lateReason,
-  }
 }

@@ -2,24 +2,22 @@
 import { Button } from 'antd'
 import { useEffect, useRef, useState } from 'react'
 import { useLocation, useSearchParams } from 'wouter'
-import { gatheringModes, putGathering, segmentKinds } from '#contract/party-life/meetings'
+import { putGathering } from '#contract/party-life/meetings'
 import { same } from '#contract/portal/merge'
 import { getOrganisation } from '#contract/directory/organisations'
 import { isCommittee } from '#contract/roles'
 import { planned } from '#contract/portal/sync'
 import { dayOf } from '../../../../shared/dates.ts'
 import { type Gathering, useRefetchGathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
-import { useT, translate } from '../../../../shared/i18n.ts'
+import { useT } from '../../../../shared/i18n.ts'
 import {
   type Kind,
   newPlan,
   type PlanValues,
-  type PlanFormState,
   toPlanValues,
   usePlanForm,
   withSuggestions,
 } from '../../../../shared/party-life/meetings/plan.ts'
-import { optionLabel } from '../../../../shared/questions.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
@@ -29,7 +27,7 @@ import { useToast } from '../../../ui/toast.tsx'
 import { AgendaFields } from './AgendaFields.tsx'
 import { PlanFields } from './PlanFields.tsx'
 import { SameMonth } from './SameMonth.tsx'
-import { type FieldTexts, GatheringConflict } from './GatheringConflict.tsx'
+import { PlanConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
 
 interface NewPlanProps {
   selectedId: string
@@ -118,11 +116,11 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
   return (
     <form ref={form} className="plan" noValidate onSubmit={(event) => event.preventDefault()} aria-label={t('console.plan.title')}>
       {hasConflict && (
-        <GatheringConflict
-          mine={toFieldTexts(plan, planning)}
-          theirs={toFieldTexts(saved, planning)}
-          onKeepMine={() => draft.change({ upon: baseline })}
-          onTake={() => draft.clear()}
+        <PlanConflict
+          planning={planning}
+          upon={draft.value.upon ?? {}}
+          gathering={before}
+          onResolve={(part) => draft.change({ ...part, upon: baseline })}
         />
       )}
       <PlanFields branchId={organisationId} planning={planning} change={draft.change} />
@@ -159,21 +157,4 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
       </div>
     </form>
   )
-}
-
-/** Formats each field as text for the conflict view. */
-function toFieldTexts(plan: PlanValues, { fields }: PlanFormState): FieldTexts<ReturnType<typeof planned>> {
-  const { title, segments, groupId, mode, place, day, from, until, hostName, agenda, guests } = plan
-  return {
-    title: title ?? '',
-    segments: segments.map(({ kind }) => translate(segmentKinds.words[kind])).join('\n'),
-    groupId: fields.groupId ? optionLabel(fields.groupId, groupId) : '',
-    mode: translate(gatheringModes.words[mode]),
-    place,
-    plannedStart: `${day} ${from}`,
-    plannedEnd: until,
-    hostId: hostName,
-    agenda: agenda.map((item) => item.title).join('\n'),
-    guests: guests.map(({ name }) => name).join('\n'),
-  }
 }

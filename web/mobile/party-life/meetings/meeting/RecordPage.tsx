@@ -6,6 +6,7 @@ import type { FormEvent } from 'react'
 import { useLocation } from 'wouter'
 import { listNotifications } from '#contract/portal/notifications'
 import { putRecord } from '#contract/party-life/record'
+import { same } from '#contract/portal/merge'
 import { call } from '../../../../shared/client.ts'
 import { dayOf, timeOf } from '../../../../shared/dates.ts'
 import { newId } from '../../../../shared/device.ts'
@@ -32,12 +33,13 @@ import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/u
 import { DecisionLinks } from '../../../../shared/party-life/decisions/DecisionLinks.tsx'
 import { Contributions } from './Contributions.tsx'
 import { useDraft } from './draft.ts'
-import { type GatheringPath, gatheringHref } from './gathering.ts'
+import { type GatheringPath, gatheringHref, useLatestGathering } from './gathering.ts'
 import { PhotosField } from './Photos.tsx'
 import { applyPhotoChanges, discardPhotos, type PhotoChanges } from './photoStore.ts'
 import { RecordAttendance } from './RecordAttendance.tsx'
 import { RecordItem, Speeches } from './RecordItem.tsx'
 import { WithGathering } from './WithGathering.tsx'
+import { RecordConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
 
 export function RecordPage(path: GatheringPath) {
   const t = useT()
@@ -59,7 +61,8 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
   const [, navigate] = useLocation()
   const { organisationId, id: gatheringId } = gathering
   const rejected = useRejectedCommand(putRecord, { gatheringId })
-  const saving = useAsyncAction<void, void>(save)
+  const saving = useAsyncAction<void, boolean>(save)
+  const findLatest = useLatestGathering()
   const isBusy = useIsSaving()
   const problem = saving.problem ?? rejected?.problem ?? null
   const correctionRequest = useOperation(listNotifications, actionableNotificationsQuery).data?.items.find(
@@ -74,7 +77,14 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
 
   const isSaved = (fileId: string) => gathering.files.some((file) => file.fileId === fileId)
 
-  async function save(): Promise<void> {
+  /** @returns false if another user has saved first, so that the user must see their changes before signing */
+  async function save(): Promise<boolean> {
+    const latest = await findLatest(gathering)
+    if (latest !== undefined && !same(record.upon, snapshotRecord(latest))) {
+      // Keep the shown values as a draft, even if the user has typed nothing.
+      change(record)
+      return false
+    }
     const params = { organisationId, gatheringId }
     const fileIds = applyPhotoChanges(gathering.files, draft.value)
     const body = { ...recording.body(), fileIds }
@@ -83,16 +93,13 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
       await call(putRecord, { params, body: { ...body, fileIds: fileIds.filter(isSaved) } })
     await call(putRecord, { params, body })
     discardPhotos(draft.value.removedPhotos.filter((fileId) => !isSaved(fileId)))
-  }
-
-  function discardDraft(): void {
-    discardPhotos(draft.value.addedPhotos.filter((fileId) => !isSaved(fileId)))
-    draft.clear()
+    return true
   }
 
   function submit(event: FormEvent) {
     event.preventDefault()
-    const saved = () => {
+    const saved = (isDone: boolean) => {
+      if (!isDone) return
       draft.clear()
       navigate(back, { replace: true })
     }
@@ -130,19 +137,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
             <p>{localize(correctionRequest.body)}</p>
           </section>
         )}
-        {isOvertaken && !saving.busy && (
-          <section className="card late-edge" role="alert">
-            <p>{t('mobile.record.overtaken', { name: gathering.recorderName })}</p>
-            <div className="card-acts">
-              <button type="button" className="button small" onClick={recording.keepMine}>
-                {t('mobile.record.keepMine')}
-              </button>
-              <button type="button" className="button small outline" onClick={discardDraft}>
-                {t('mobile.record.takeTheirs')}
-              </button>
-            </div>
-          </section>
-        )}
+        {isOvertaken && !saving.busy && <RecordConflict recording={recording} saved={savedRecord} />}
         {canEdit && <RecordAttendance gathering={gathering} />}
         <section className="card">
           <Fields value={record} change={change} error={error} fields={fields} />

@@ -2,8 +2,9 @@
 import type { z } from 'zod'
 import type { GatheringRow as RowShape, MyGathering as MineShape } from '#contract/party-life/meetings'
 import { holds, type Permission } from '#contract/roles'
-import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import { type Gathering, useRefetchGathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import type { Post } from '../../../../shared/session.tsx'
+import { getSyncState } from '../../../../shared/offline/syncState.ts'
 
 export type { Gathering }
 export type GatheringRow = z.output<typeof RowShape>
@@ -32,3 +33,13 @@ export const postHasPermission = (post: Post | null, permission: Permission, org
 export const isPresent = (state: Attendance['state']): boolean => state === 'PRESENT_ONSITE' || state === 'PRESENT_ONLINE'
 
 export const gatheringHref = ({ organisationId, id }: { organisationId: string; id: string }): string => `/meetings/${organisationId}/${id}`
+
+/**
+ * Returns a function that loads the gathering again before a save, so that a conflict is shown in the form. Without a connection it returns
+ * undefined, and the server merges the edit later.
+ */
+export function useLatestGathering(): (gathering: Gathering) => Promise<Gathering | undefined> {
+  const refetch = useRefetchGathering()
+  return (gathering) =>
+    navigator.onLine && getSyncState().reached ? refetch(gathering).catch(() => undefined) : Promise.resolve(undefined)
+}

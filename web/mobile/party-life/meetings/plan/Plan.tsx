@@ -3,9 +3,10 @@ import { type FormEvent, useEffect, useState } from 'react'
 import { Link, useLocation, useSearch } from 'wouter'
 import { listGatherings, notifyGathering, putGathering, segmentKinds, startGathering } from '#contract/party-life/meetings'
 import { listMembers } from '#contract/directory/members'
-import { type Fields as Seen, same } from '#contract/portal/merge'
+import { type Fields as Seen, same, merge } from '#contract/portal/merge'
 import { getOrganisation } from '#contract/directory/organisations'
 import { isCommittee } from '#contract/roles'
+import { planned } from '#contract/portal/sync'
 import { call, type Problem } from '../../../../shared/client.ts'
 import { momentAt } from '../../../../shared/dates.ts'
 import { useT } from '../../../../shared/i18n.ts'
@@ -27,7 +28,7 @@ import { useSameMonth } from '../../../../shared/party-life/meetings/sameMonth.t
 import { useSession } from '../../../../shared/session.tsx'
 import { Empty, Loading } from '../../../../shared/states.tsx'
 import { useDraft } from '../meeting/draft.ts'
-import { type Gathering, type GatheringPath, postHasPermission, gatheringHref } from '../meeting/gathering.ts'
+import { type Gathering, type GatheringPath, postHasPermission, gatheringHref, useLatestGathering } from '../meeting/gathering.ts'
 import { WithGathering } from '../meeting/WithGathering.tsx'
 import { Chips } from '../../../ui/Chips.tsx'
 import { addDays, today } from '../../../ui/days.ts'
@@ -39,6 +40,7 @@ import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/u
 import { useGuestsHint } from '../../../../shared/party-life/decisions/useGuestsHint.ts'
 import { GuestFields } from './Guests.tsx'
 import { type PlanDraft, type PrefillSources, usePrefilledPlan } from './usePrefilledPlan.ts'
+import { PlanConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
 
 /** The search range for the branch's previous gathering. */
 const backDays = 400
@@ -134,7 +136,8 @@ function PlanForm({ organisationId, draft: name, before, given, sources, refused
   const [, navigate] = useLocation()
   const [first] = useState(given)
   // Keep the version from when the form opened, so that concurrent changes are merged instead of overwritten.
-  const [version] = useState(before?.version)
+  const [opened, setOpened] = useState(before)
+  const findLatest = useLatestGathering()
   const stored = useDraft<PlanDraft>(name, me.accountId, first)
   // Discard a draft whose date has passed.
   useEffect(() => {
@@ -161,9 +164,14 @@ function PlanForm({ organisationId, draft: name, before, given, sources, refused
   // A past date means the meeting was already held. Send no invitations and go straight to the roll-call.
   const isAlreadyHeld = before === undefined && plan.day !== '' && plan.day < today()
 
+  /** The server merges changes to different fields. */
+  const hasConflict = (latest: Gathering | undefined) =>
+    opened !== undefined && latest !== undefined && merge(planned(opened), planning.body(), planned(latest)).conflicts.length > 0
+
   async function save(next: 'tell' | 'begin' | undefined): Promise<void> {
     const params = { organisationId, gatheringId: plan.id }
-    await call(putGathering, { params, body: { ...planning.body(), version } })
+    if (before !== undefined && hasConflict(await findLatest(before))) return
+    await call(putGathering, { params, body: { ...planning.body(), version: opened?.version } })
     if (next === 'tell') await call(notifyGathering, { params })
     if (next === 'begin') await call(startGathering, { params, body: { at: momentAt(plan.day, plan.from) } })
     draft.clear()
@@ -201,6 +209,17 @@ function PlanForm({ organisationId, draft: name, before, given, sources, refused
       }
     >
       <form id="plan" onSubmit={submit} noValidate>
+        {before && opened && hasConflict(before) && !saving.busy && (
+          <PlanConflict
+            planning={planning}
+            upon={planned(opened)}
+            gathering={before}
+            onResolve={(part) => {
+              draft.change(part)
+              setOpened(before)
+            }}
+          />
+        )}
         {guestsHint && <p className="wait">{guestsHint}</p>}
         <Chips
           label={t('mobile.plan.kinds')}
