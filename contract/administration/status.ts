@@ -43,7 +43,12 @@ export const getSystemStatus = operation({
   summary: { zh: '查看系统状态', en: 'Read the system status' },
   access: topAdministrators,
   params: idParams('organisationId'),
-  returns: z.object({ checks: z.array(StatusCheck), failures: z.array(JobFailure) }),
+  returns: z.object({
+    checks: z.array(StatusCheck),
+    failures: z.array(JobFailure),
+    /** The work on existing data that an upgrade or import has left to jobs: unfinished backfills, and changes to apply again. */
+    catchUp: z.object({ backfills: z.int(), changes: z.int() }),
+  }),
   fails: ['KIND_NOT_APPLICABLE'],
 })
 

@@ -56,6 +56,7 @@ export const coBuilding = procedure({
       to: 'OVER',
       form: 'reason',
       anytime: true,
+      onSideEnd: true,
     },
   },
   whole: [],

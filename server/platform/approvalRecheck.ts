@@ -7,7 +7,7 @@ import type { Services } from './module.ts'
 import type { RunInTransaction } from './operations/handle.ts'
 import { DomainError, domainError, inLanguage } from './runtime/errors.ts'
 
-type PendingRequest = SealedRequest & Pick<Approval, 'id' | 'county' | 'operation' | 'nodeId' | 'fetched' | 'concerns'>
+type PendingRequest = SealedRequest & Pick<Approval, 'id' | 'county' | 'operation' | 'fetched' | 'concerns'>
 
 /** SQL: does request `t` await a decision? */
 export const isPendingApprovalSql = sql<boolean>`t.state = 'ASKED' and t.good_until > platform.now()`

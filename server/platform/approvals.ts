@@ -319,15 +319,17 @@ export async function decideApproval(
   return ctx.get(sql<Approval>`select ${columns} from platform.agreement where county = ${approval.county} and id = ${id}`)
 }
 
-export type SealedRequest = Pick<Approval, 'accountId' | 'byName' | 'path'> & { postId: string; sealed: Buffer }
+export type SealedRequest = Pick<Approval, 'accountId' | 'byName' | 'nodeId' | 'path'> & { postId: string; sealed: Buffer }
 
 /** Opens a request. Its requester has no post if they no longer hold the original one. They re-authenticated when they made the request. */
 export async function loadRequest(
   ctx: Context,
   { identity, secrets }: Services,
-  { accountId, byName, path, postId, sealed }: SealedRequest,
+  { accountId, byName, nodeId, path, postId, sealed }: SealedRequest,
 ): Promise<{ requester: Caller; input: OperationInput; hasLeftScope: boolean }> {
-  const { address, wasInScope = false, ...input } = JSON.parse(secrets.open(sealed)) as StoredInput
+  const { address, wasInScope: stored, ...input } = JSON.parse(secrets.open(sealed)) as StoredInput
+  // Earlier releases did not store it, but they authorized the node in the URL.
+  const wasInScope = stored ?? Object.values(input.params ?? {}).includes(nodeId)
   const posts = await identity.usablePosts(ctx, accountId)
   const post = posts.find(({ id }) => id === postId) ?? null
   const requester = onBehalfOf({ id: accountId, name: byName, provenAt: ctx.now.toISOString(), posts }, post)

@@ -17,6 +17,7 @@ import { putChange } from '#contract/directory/organisations'
 import { listAgreements } from '#contract/portal/agreements'
 import type { Role } from '#contract/roles'
 import { checkPostProposals } from '#modules/portal/identity'
+import { createCaseWithHistory } from '#modules/core/cases'
 import { recordDeath } from './drivers/departures.ts'
 import { insertAnyRow } from './fixtures/anyRow.ts'
 import { type Desk, deskAt, deskOf, nodeAnswer, seedOffices } from './fixtures/offices.ts'
@@ -161,6 +162,19 @@ describe.each([
     await station.take(caseId, 'issue')
     expect(await deathTasks(station)).toEqual([])
   })
+})
+
+test('a case about a member has a warning and a task when only an agency has recorded the death', async () => {
+  const { identity, memberId } = await addMember('李有根')
+  const step = { on: today, byName: '白云芬', nodeId: secretary.organisationId, accountId: null }
+  const rows = [{ ...step, id: randomUUID(), step: 'open', side: 'clerk', answers: { member: { memberId, name: '李有根' } } }]
+  const organisation = testApp.node('甲村党支部')
+  const { id, number } = await testApp.inside((ctx) =>
+    createCaseWithHistory(ctx, testApp.app.services, { id: randomUUID(), organisation, procedure: 'dues-relief', rows }),
+  )
+  await certifyDeath(identity)
+  expect((await read(secretary, id)).warnings).toEqual([expect.objectContaining({ zh: expect.stringMatching(/^李有根已有身后事/) })])
+  expect(await deathTasks(secretary)).toContainEqual(expect.stringContaining(number.slice(-4)))
 })
 
 test('the death of a relative who applied does not cancel the card that they applied for', async () => {

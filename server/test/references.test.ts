@@ -5,6 +5,7 @@
 import { fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
+import { readFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as announcements from '#contract/administration/announcements'
@@ -21,6 +22,8 @@ import { addDays, dayOf } from '#rules'
 import { createTestApp, type TestApp, waitForOpenTransactions } from '#test-app'
 import { putStanding } from '#contract/directory/members'
 import { answerPrivacyRequest, listPrivacyRequests, putPrivacyRequest } from '#contract/portal/privacy'
+import { askSuperior } from '#contract/administration/knowledge'
+import { createCaseWithHistory } from '#modules/core/cases'
 import { withApproval } from './drivers/approvals.ts'
 import { createTestCase } from './drivers/case.ts'
 import { designOf, publish, replyTo } from './drivers/forms.ts'
@@ -29,10 +32,11 @@ import { insertLiveRows } from './fixtures/liveRows.ts'
 import { type Desk, deskAt, deskOf, nodeAnswer, seedOffices } from './fixtures/offices.ts'
 import { runJobToEnd, runQueuedJobs } from './harness/passTime.ts'
 import { smallTree } from './harness/tree.ts'
+import { transactAsOwner } from '../archive/installation.ts'
 
 const county = '532530'
 const today = dayOf(new Date())
-const unusedNames = Array.from({ length: 42 }, (_, n) => `第${n}党支部`)
+const unusedNames = Array.from({ length: 46 }, (_, n) => `第${n}党支部`)
 let testApp: TestApp
 
 beforeAll(async () => {
@@ -85,6 +89,8 @@ const applyAgain = async (): Promise<void> => {
 /** Rules whose rows need a real case or member. The tests of their modules cover them. */
 const testedElsewhere: Readonly<Record<string, string>> = {
   'platform.agreement.node_id': 'the test of a waiting rename below',
+  'assessments.session.unit_id': 'assessments/sessions.test.ts',
+  'forms.reply.sender_id': 'the test of a dissolved branch’s own cases below',
   'persons.follow_up.node_id': 'references.people.test.ts',
   'cases.case.organisation_id': 'the test of a dissolved branch’s own cases below',
   'cases.case.about_id': 'agencies/closing.test.ts',
@@ -302,17 +308,46 @@ test.each(['moves', 'is merged into one under another committee'])(
   },
 )
 
-test('a dissolution withdraws the branch’s own requests and its booked visit, as the preview says', async () => {
-  const [branch, town] = [nextBranch(), await adminOf('甲镇党委')]
+test('after a move, a secretary’s policy question goes to the new superior', async () => {
+  const [branch, former, next] = [nextBranch(), await adminOf('甲镇党委'), await adminOf('乙镇党委')]
   const secretary = await secretaryOf(branch)
+  await secretary.person.call(askSuperior, { params: { questionId: randomUUID() }, body: { text: '党费能否用于慰问？' } })
+  const isAsked = async (desk: Desk) => (await desk.waiting()).includes(`${branch.name}的提问待答复`)
+  expect(await isAsked(former)).toBe(true)
+  await commitChange(branch, { kind: 'MOVE', newParentId: next.organisationId })
+  await settle()
+  await runQueuedJobs(testApp.app, 'knowledge.rerouteQuestions')
+  expect([await isAsked(former), await isAsked(next)]).toEqual([false, true])
+})
+
+test('a dissolution ends the branch’s co-building agreement', async () => {
+  const branch = nextBranch()
+  const community = { entryId: testApp.node('甲镇党委').id, organisationId: testApp.node('甲镇党委').id, name: '甲镇党委' }
+  const step = { on: today, byName: '白云芬', nodeId: branch.id, accountId: null }
+  const rows = [
+    { ...step, id: randomUUID(), step: 'open', side: 'unit', answers: { community, until: addDays(today, 300) } },
+    { ...step, id: randomUUID(), step: 'agree', side: 'community', answers: {} },
+  ]
+  const { id } = await testApp.inside((ctx) =>
+    createCaseWithHistory(ctx, testApp.app.services, { id: randomUUID(), organisation: branch, procedure: 'co-building', rows }),
+  )
+  await commitChange(branch, { kind: 'DISSOLVE' })
+  await settle()
+  expect(await testApp.inside((ctx) => ctx.get(sql`select state from cases.case where id = ${id}`))).toEqual({ state: 'OVER' })
+})
+
+test('a dissolution withdraws the branch’s own and inherited requests and its booked visit, as the preview says', async () => {
+  const [branch, predecessor, town] = [nextBranch(), nextBranch(), await adminOf('甲镇党委')]
   const form = await publish(town, designOf({ title: '请示', audience: 'ORGANISATIONS', repeatable: true, approvals: ['SUPERIOR'] }))
   const [waiting, returned] = [replyTo(form.id, { visits: 1 }), replyTo(form.id, { visits: 2 })]
-  for (const reply of [waiting, returned]) await secretary.person.call(forms.putReply, reply)
+  await (await secretaryOf(branch)).person.call(forms.putReply, waiting)
+  await (await secretaryOf(predecessor)).person.call(forms.putReply, returned)
   await town.take(returned.params.replyId, 'return1', { reason: '请补充说明' })
+  await merge(predecessor, branch)
   const { caseId } = await testApp.inside((ctx) => createTestCase(ctx, testApp.app.services, branch, randomUUID()))
   const body = documentOf({ kind: 'DISSOLVE' as const })
   const { effects } = await town.person.call(previewChange, { params: { organisationId: branch.id }, body })
-  expect(effects.map(({ zh }) => zh).join('')).toMatch(/1件预约或申请（.+1件）将自动撤回.*2份未办结的请示或申请将终止/)
+  expect(effects.map(({ zh }) => zh).join('')).toMatch(/1件预约、申请或协议（.+1件）将自动终止.*2份未办结的请示或申请将终止/)
   await commitChange(branch, { kind: 'DISSOLVE' })
   await settle()
   const ids = [waiting.params.replyId, returned.params.replyId, caseId]
@@ -346,6 +381,35 @@ test.each([['SUPERIOR', 'OWNER'] as const, ['OWN', 'SUPERIOR'] as const])(
     }
   },
 )
+
+test('an upgrade passes on the approval and the 请示 that an earlier move left with the former superior', async () => {
+  const branch = nextBranch()
+  const [own, former, next] = [await secretaryOf(branch), await adminOf('甲镇党委'), await adminOf('乙镇党委')]
+  const form = await publish(await adminOf('省委'), designOf({ title: '请示', audience: 'ORGANISATIONS', approvals: ['SUPERIOR'] }))
+  const { id } = await own.person.call(forms.putReply, replyTo(form.id, { visits: 1 }))
+  const { agreementId } = await requestRename(branch)
+  await commitChange(branch, { kind: 'MOVE', newParentId: next.organisationId })
+  await testApp.catchUp()
+  const { secrets } = testApp.app.services
+  const migration = await readFile(new URL('../modules/directory/cascades/migrations/002_earlier_moves.sql', import.meta.url), 'utf8')
+  await transactAsOwner(testApp, 'write', async (ctx) => {
+    // The state that 0.4.0 left.
+    await ctx.query(sql`delete from graphile_worker._private_jobs`)
+    await ctx.query(sql`delete from cascades.pending`)
+    const { sealed } = await ctx.get(
+      sql<{ sealed: Buffer }>`select asked_sealed as sealed from platform.agreement where id = ${agreementId}`,
+    )
+    const input = secrets.seal(JSON.stringify({ ...JSON.parse(secrets.open(sealed)), wasInScope: undefined }))
+    await ctx.query(sql`update platform.agreement set path = ${branch.path}, asked_sealed = ${input} where id = ${agreementId}`)
+    for (const statement of migration.split(';').slice(0, -1)) await ctx.query(sql.raw(statement))
+  })
+  await applyAgain()
+  await settle()
+  expect((await former.person.ask(forms.getReply, { params: { replyId: id } })).status).toBe(404)
+  await next.take(id, 'approve1')
+  const approver = await testApp.signIn('APPROVER', '乙镇党委')
+  expect(await approver.call(decideAgreement, { params: { agreementId }, body: { agreed: true } })).toMatchObject({ state: 'DONE' })
+})
 
 describe('the successor of a merged branch', () => {
   async function sendNotice(...recipients: Node[]): Promise<string> {
@@ -446,6 +510,8 @@ test('after a dissolution, the superior follows an emergency whistle that the pr
   expect(effects.map(({ zh }) => zh)).toContain('1件正由其他单位办理的事项（吹哨报到1件）将由上级跟进。')
   await commitChange(branch, { kind: 'DISSOLVE' })
   await settle()
+  const offered = await town.person.call(getCase, { params: { organisationId: town.organisationId, caseId } })
+  expect(offered.steps.map(({ step }) => step)).toContain('withdraw')
   await housing.take(caseId, 'acknowledge')
   expect(await town.person.call(getCase, { params: { organisationId: town.organisationId, caseId } })).toMatchObject({ id: caseId })
   expect((await town.person.call(listMyTasks)).items.map(({ kind }) => kind)).toContain('cases.follow')

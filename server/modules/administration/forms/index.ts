@@ -8,7 +8,7 @@ import { collectionHooks } from './collections.ts'
 import { listNewFormTasks } from './newForms.ts'
 import { erasePersonalReplies, listPersonalReplyFileIds, listPersonalReplyRows } from './personalReplies.ts'
 import { routes } from './routes.ts'
-import { rerouteApprovalJob, senderNodeReference, withdrawApprovalJob } from './reroute.ts'
+import { rerouteApprovalJob, senderNodeReference, withdrawApprovalJob, senderReference } from './reroute.ts'
 
 export const forms: Module = {
   name: 'forms',
@@ -38,12 +38,7 @@ export const forms: Module = {
       open: 'ids and encrypted answers; read by senders and approvers in any of their posts',
       files: { held: ['answers_sealed'] },
       references: {
-        sender_id: nodeReference({
-          on: ['merged'],
-          policy: 'history',
-          isLive: () => sql`t.state not in ('WITHDRAWN', 'REJECTED')`,
-          what: { zh: '份填写记录', en: 'form replies' },
-        }),
+        sender_id: senderReference,
         sender_node_id: senderNodeReference,
         account_id: personHandledBy('the module erases a reply with its files and approval'),
       },

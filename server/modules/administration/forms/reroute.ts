@@ -3,7 +3,18 @@ import { randomUUID } from 'node:crypto'
 import { applyAutomaticStep, handOverCase, readCaseDetail } from '#modules/core/cases'
 import { findPlaces } from '#modules/directory/agencies'
 import { findMergerSuccessor } from '#modules/directory/organisations'
-import { addJob, type Context, type Job, nodeReference, type Reference, type Services, sql, Scope } from '#platform'
+import {
+  addJob,
+  type Context,
+  type Job,
+  nodeReference,
+  type Reference,
+  type Services,
+  sql,
+  Scope,
+  type Node,
+  type RawBuilder,
+} from '#platform'
 import { resolveApprovers, toRoute } from './approvals.ts'
 import { loadForm, selectReplies } from './storage.ts'
 import { getReleasedVersion } from './validateReply.ts'
@@ -11,8 +22,13 @@ import { moveCase } from './moveCase.ts'
 
 const isOpen = sql<boolean>`t.state in ('PENDING', 'RETURNED')`
 
-/** SQL: reply `t` is an organisation's own, not that of one of its members, and its approval is open. */
-const isOwnApproval = sql<boolean>`${isOpen} and t.sender_id = t.sender_node_id and exists (select from cases.case k where k.id = t.id)`
+const hasOpenApproval = sql<boolean>`${isOpen} and exists (select from cases.case k where k.id = t.id)`
+
+/** SQL: the ids of the matching organisations, and of all that were merged into them. */
+const selectWithPredecessors = (condition: RawBuilder<unknown>): RawBuilder<{ id: string }> => sql`
+  with recursive line (id) as (select id from organisations.organisation where ${condition}
+    union select c.organisation_id from organisations.change c join line on c.other_id = line.id and c.kind = 'MERGE')
+  table line`
 
 /** A former approver loses access. If a later level changes, the approval starts again; a returned one does so when it is resubmitted. */
 export const rerouteApproval = (outer: Context, services: Services, id: string): Promise<void> =>
@@ -34,29 +50,42 @@ export const rerouteApproval = (outer: Context, services: Services, id: string):
   })
 
 /** The case is encrypted, so a job does the work. */
-export const senderNodeReference: Reference = nodeReference(
-  {
-    on: ['moved', 'merged'],
-    policy: 'follow',
-    isLive: () => isOpen,
-    async run(ctx, { from }) {
-      const open = await ctx.query(sql<{ id: string }>`
-        select id from forms.reply t where ${isOpen}
-          and sender_node_id in (select id from organisations.organisation where ${new Scope(from.path).covers(sql`path`)})`)
-      for (const { id } of open) await addJob(ctx, 'forms.rerouteApproval', { id })
-    },
+export const senderNodeReference: Reference = nodeReference({
+  on: ['moved', 'merged'],
+  policy: 'follow',
+  isLive: () => isOpen,
+  async run(ctx, { from }) {
+    const open = await ctx.query(sql<{ id: string }>`
+      select id from forms.reply t where ${isOpen}
+        and sender_node_id in (${selectWithPredecessors(new Scope(from.path).covers(sql`path`))})`)
+    for (const { id } of open) await addJob(ctx, 'forms.rerouteApproval', { id })
   },
-  {
-    on: ['dissolved'],
-    policy: 'end',
-    isLive: () => isOwnApproval,
-    what: { zh: '份未办结的请示或申请', en: 'open requests' },
-    async run(ctx, { from }) {
-      const open = await ctx.query(sql<{ id: string }>`select id from forms.reply t where sender_node_id = ${from.id} and ${isOwnApproval}`)
-      for (const { id } of open) await addJob(ctx, 'forms.withdrawApproval', { id })
+})
+
+/** SQL: reply `t` is this organisation's, or it took the reply over in a merger. */
+const isSentBy = ({ id }: Node): RawBuilder<boolean> => sql`t.sender_id in (${selectWithPredecessors(sql`id = ${id}`)})`
+
+export const senderReference: Reference = {
+  ...nodeReference(
+    {
+      on: ['merged'],
+      policy: 'history',
+      isLive: () => sql`t.state not in ('WITHDRAWN', 'REJECTED')`,
+      what: { zh: '份填写记录', en: 'form replies' },
     },
-  },
-)
+    {
+      on: ['dissolved'],
+      policy: 'end',
+      isLive: () => hasOpenApproval,
+      what: { zh: '份未办结的请示或申请', en: 'open requests' },
+      async run(ctx, { from }) {
+        const open = await ctx.query(sql<{ id: string }>`select id from forms.reply t where ${isSentBy(from)} and ${hasOpenApproval}`)
+        for (const { id } of open) await addJob(ctx, 'forms.withdrawApproval', { id })
+      },
+    },
+  ),
+  pointsAt: isSentBy,
+}
 
 export const withdrawApprovalJob = (services: Services): Job => ({
   name: 'forms.withdrawApproval',

@@ -22,6 +22,7 @@ import {
   addJob,
   nodeReference,
   type Reference,
+  isUsablePostSql,
 } from '#platform'
 import { dayOf } from '#rules'
 import { ownOfficeIds } from './access.ts'
@@ -151,8 +152,25 @@ export async function escalate(ctx: Context, id: string, canSendSms: boolean): P
   return getQuestion(ctx, id)
 }
 
+/** Moves the waiting questions of askers whose organisation is no longer below the office, to the new superior. */
+async function followAskers(ctx: Context, canSendSms: boolean): Promise<void> {
+  const moved = await ctx.query(sql<{ id: string; accountId: string; homeId: string }>`
+    select q.id, q.account_id, (array_agg(p.node_id order by p.role = 'MEMBER', p.granted_at))[1] as home_id from knowledge.question q
+    join organisations.organisation office on office.id = q.organisation_id and office.dissolved_on is null
+    join platform.post p on p.account_id = q.account_id and ${isUsablePostSql}
+    left join organisations.organisation home on home.id = p.node_id
+    where q.replied_at is null and q.asker_organisation is not null
+    group by q.id having every(home.id is not null and not starts_with(home.path, office.path))`)
+  for (const { id, accountId, homeId } of moved) {
+    const [home] = await findPlaces(ctx, [homeId])
+    const office = home && (await findAnsweringOffice(ctx, await listOfficesAbove(ctx, home), accountId, canSendSms))
+    if (office !== undefined) await moveQuestion(ctx, id, office)
+  }
+}
+
 /** Moves the waiting questions of offices that have ended or lost their staff to the successor, or else upwards. */
 export async function rerouteQuestions(ctx: Context, canSendSms: boolean): Promise<undefined> {
+  await followAskers(ctx, canSendSms)
   const stranded = await ctx.query(sql<StoredQuestion>`
     select * from knowledge.question q where replied_at is null and not ${hasAnswererSql(sql`q.organisation_id`, sql`q.account_id`)} for update`)
   for (const { id, organisationId, accountId } of stranded) {
@@ -166,7 +184,7 @@ export async function rerouteQuestions(ctx: Context, canSendSms: boolean): Promi
 
 /** The job chooses the next office, because that depends on who can sign in. */
 export const answeringOfficeReference: Reference = nodeReference({
-  on: ['merged', 'dissolved', 'closed'],
+  on: ['moved', 'merged', 'dissolved', 'closed'],
   policy: 'follow',
   isLive: () => sql`t.replied_at is null`,
   what: { zh: '个待答复的政策提问', en: 'unanswered policy questions' },

@@ -54,3 +54,8 @@ export const listFailures = (ctx: Context): Promise<JobFailure[]> =>
   ctx.query(
     sql<JobFailure>`select job, error, count(*), min(item) as item from status.failures() group by job, error order by count desc, job limit 100`,
   )
+
+/** Counts the unfinished backfills, and the changes of the tree that are due to be applied again. */
+export const countCatchUpWork = (ctx: Context): Promise<{ backfills: number; changes: number }> =>
+  ctx.get(sql<{ backfills: number; changes: number }>`
+    select (select count(*)::int from platform.backfill) as backfills, (select count(*)::int from cascades.pending where due_at <= ${ctx.now}) as changes`)

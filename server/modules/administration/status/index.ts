@@ -2,7 +2,7 @@
 import { getSystemStatus, type StatusCheck, statusChecks } from '#contract/administration/status'
 import { assertTopOrganisation, isTopAdministrator } from '#modules/directory/organisations'
 import { handleInSteps, type Module, type Services, type TaskSource, transact } from '#platform'
-import { checkObjectStore, listFailures, runChecks, runUrgentChecks } from './checks.ts'
+import { checkObjectStore, listFailures, runChecks, runUrgentChecks, countCatchUpWork } from './checks.ts'
 import { updateWalArchiveMetrics } from './walArchive.ts'
 
 export { runUrgentChecks }
@@ -55,11 +55,12 @@ export const status: Module = {
   handlers: (services) => [
     handleInSteps(getSystemStatus, async ({ node }, within) => {
       assertTopOrganisation(node)
-      const { checks, failures } = await within(async (ctx) => ({
+      const { checks, ...rest } = await within(async (ctx) => ({
         checks: await runChecks(ctx, services),
         failures: await listFailures(ctx),
+        catchUp: await countCatchUpWork(ctx),
       }))
-      return { checks: [...checks, ...(await checkObjectStore(services))], failures }
+      return { checks: [...checks, ...(await checkObjectStore(services))], ...rest }
     }),
   ],
   whileOpen: async (services) => services.metrics.onScrape(() => updateMetrics(services)),

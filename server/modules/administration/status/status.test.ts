@@ -56,6 +56,13 @@ test('one failing branch does not stop the others’ duties, and is shown until 
   expect(await findTask()).toBeUndefined()
 })
 
+test('the page counts the backfills that are left', async () => {
+  await owner.query(`delete from platform.backfill; insert into platform.backfill (name) values ('members.deaths')`)
+  expect((await getStatus()).catchUp).toEqual({ backfills: 1, changes: 0 })
+  await runJobToEnd(testApp.app, 'platform.backfill')
+  expect((await getStatus()).catchUp).toEqual({ backfills: 0, changes: 0 })
+})
+
 test('a failed and late job, a refused message and an old backup show on the page and as metrics', async () => {
   const now = `'${new Date().toISOString()}'::timestamptz`
   await owner.query(`

@@ -67,8 +67,9 @@ export const getAssessment = (
 export const assessmentOf = (ctx: Context, { county, assessmentId }: Session): Promise<Assessment> =>
   ctx.get(sql<Assessment>`select * from assessments.assessment where county = ${county} and id = ${assessmentId}`)
 
-/** SQL: the unit of the session `s` was merged or dissolved before it began. Such a session is never held. */
-export const isVoid = sql`(s.state = 'WAITING' and exists (select from organisations.organisation o where o.id = s.unit_id and o.dissolved_on is not null))`
+/** SQL: the unit of the session `s` was merged, dissolved or moved away from the assessing office before it began. Such a session is never held. */
+export const isVoid = sql`(s.state = 'WAITING' and exists (select from organisations.organisation o where o.id = s.unit_id and (o.dissolved_on is not null
+  or not starts_with(s.path, (select a.path from assessments.assessment a where a.county = s.county and a.id = s.assessment_id)))))`
 
 /** Lists the sessions that are not void, ordered by area. */
 export const listAssessmentSessions = (ctx: Context, { county, id }: Assessment): Promise<Session[]> =>

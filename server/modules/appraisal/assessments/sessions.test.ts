@@ -10,14 +10,16 @@ import { endRoom, enterRoom, getGrant } from '#contract/core/rooms'
 import { putAct } from '#contract/portal/sync'
 import { listMyTasks } from '#contract/portal/tasks'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { runJobBatch, insert, setClock, sql, holdFiles } from '#platform'
+import { runJobBatch, insert, setClock, sql, holdFiles, applyChange } from '#platform'
 import { SeededRandom, dayOf } from '#rules'
+import { listNotifications } from '#contract/portal/notifications'
 import { rubricOnlyScheme, insertTestAssessment, listVisibleTables, rowSecuredTables } from '../../../test/drivers/assessment.ts'
 import { holdThemeDay } from '../../../test/drivers/gathering.ts'
 import { joinTestRoom } from '../../../test/drivers/rooms.ts'
 import { type AssessmentSessionParams, giveAllMarks, holdSession, settleMarks, takeSessionStep } from '../../../test/drivers/session.ts'
 import { handlePanelChange } from './sessions/lifecycle.ts'
 import { interleave } from '../../../test/harness/interleave.ts'
+import { isVoid } from './read.ts'
 
 let testApp: TestApp
 let office: Person, secretary: Person
@@ -494,6 +496,18 @@ test('row-level security shows no rows without a scope or to another unit, and o
   for (const scope of [undefined, '', testApp.node('乙村党支部').path, testApp.node('乙镇党委').path])
     expect(await listVisibleTables(testApp, scope), String(scope)).toEqual([])
   expect((await listVisibleTables(testApp, path)).join(' ')).toBe('acceptance appeal comment finding mending opening result seat session')
+})
+
+test('the session of a unit that has moved away is void, and its participants are told', async () => {
+  const expert = await testApp.signIn('EXPERT', '甲镇党委')
+  const { params, ofUnit } = await createSession([expert])
+  const from = { ...testApp.node('乙镇党委'), id: ofUnit.organisationId }
+  await testApp.inside(async (ctx) => {
+    await ctx.query(sql`update assessments.session set path = ${`${from.path}x/`}, starts_at = ${ctx.now} where id = ${params.sessionId}`)
+    expect(await ctx.query(sql`select from assessments.session s where id = ${params.sessionId} and ${isVoid}`)).toHaveLength(1)
+    await applyChange(ctx, { kind: 'moved', from, into: from, on: dayOf(ctx.now), details: {} })
+  })
+  expect(JSON.stringify(await expert.call(listNotifications, { query: {} }))).toContain('的考核不再举行')
 })
 
 test('the session of a unit that was merged beforehand creates no task and cannot begin', async () => {

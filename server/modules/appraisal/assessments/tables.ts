@@ -5,6 +5,7 @@ import { sessionSteps } from '#contract/appraisal/sessions'
 import { conflictGrounds, expertStates } from '#contract/appraisal/panels'
 import { type TableDefinition, nodeHistory, personHistory, postHolder, personHandledBy, areaHistory } from '#platform'
 import { appraisedMemberReference } from './departures.ts'
+import { sessionUnitReference } from './panels/voidSessions.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -22,7 +23,7 @@ export const tables: TableDefinition[] = [
     table: 'assessments.session',
     ...byCounty,
     values: { state: sessionStates },
-    references: { unit_id: nodeHistory, leader_id: postHolder, area_code: areaHistory },
+    references: { unit_id: sessionUnitReference, leader_id: postHolder, area_code: areaHistory },
   },
   {
     table: 'assessments.expert',

@@ -45,8 +45,11 @@ export interface CaseDetail extends StoredCase {
   /** Member names as they were entered, if the roster has corrected them since. */
   formerNames?: readonly string[]
   /** The responsible office, by side name. Sides that are not offices are absent. */
-  offices: ReadonlyMap<string, Office>
+  offices: ReadonlyMap<string, CaseOffice>
 }
+
+/** `ended` marks an organisation that was dissolved without a successor, or whose merger left the case with it. */
+type CaseOffice = Office & { ended?: boolean }
 
 /** @throws Error if this procedure version was removed while cases still use it */
 export function getProcedureDefinition(code: string, version: number): Procedure<CompiledCondition> {
@@ -72,7 +75,7 @@ export async function resolveOffices(
   defined: Pick<Procedure<CompiledCondition>, 'sides' | 'sealed'>,
   { areaCode, organisationId }: { areaCode: string; organisationId: string | null },
   answers: Answers,
-): Promise<Map<string, Office>> {
+): Promise<Map<string, CaseOffice>> {
   const offices = Object.entries(defined.sides).flatMap(([name, side]) => (isOffice(side) ? [{ name, side }] : []))
   const placeIds = offices.map(({ side }) => {
     if ('matter' in side) return undefined
@@ -98,22 +101,25 @@ export async function resolveOffices(
           areaCode,
           ofMatter.map(({ side }) => side),
         )
-  const working = new Map<string, Office>()
+  const working = new Map<string, CaseOffice>()
   for (const place of places) {
     // A merged owner is replaced in the case itself, unless the case must stay with it (workflow/mergers.ts).
     const merger =
       place.ended && place.id !== organisationId && defined.sealed !== true ? await findMergerSuccessor(ctx, place.id) : undefined
     working.set(place.id, merger ?? (await successorOf(ctx, place)))
   }
-  const deciding = new Map<string, Office>()
+  const deciding = new Map<string, CaseOffice>()
   for (const place of superiors) deciding.set(place.id, await successorOf(ctx, await findDecidingCommittee(ctx, place)))
   return new Map(
-    offices.flatMap(({ name, side }, i): [string, Office][] => {
+    offices.flatMap(({ name, side }, i): [string, CaseOffice][] => {
       const place = places.find(({ id }) => id === placeIds[i])
       // The top organisation has no superior, so it takes this side itself.
       const superior = 'above' in side ? deciding.get(place?.parentId ?? '') : undefined
-      const office = 'matter' in side ? found[ofMatter.findIndex((one) => one.name === name)] : (superior ?? working.get(place?.id ?? ''))
-      return office === undefined ? [] : [[name, { id: office.id, path: office.path, name: office.name }]]
+      const office: CaseOffice | undefined =
+        'matter' in side ? found[ofMatter.findIndex((one) => one.name === name)] : (superior ?? working.get(place?.id ?? ''))
+      return office === undefined
+        ? []
+        : [[name, { id: office.id, path: office.path, name: office.name, ...(office.ended === true && { ended: true }) }]]
     }),
   )
 }

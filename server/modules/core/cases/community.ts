@@ -75,6 +75,7 @@ const listUnitChoices: ChoiceProvider = async (ctx, search) => {
     select u.id as "entryId", ${placeName(sql`u.id`)} as name, u.id as organisation_id, '' as "organisationName", bool_or(u.agreed) as agreed from (
       select organisation_id as id, true as agreed from cases.case
       where procedure = 'co-building' and state = 'AGREED' and about_id in (${placesWithin(search.from)})
+        and not exists (select from organisations.organisation o where o.id = organisation_id and o.dissolved_on is not null)
       union all select id, false from agencies.agency
       where parent_id = ${agencyId(county)} and kind = 'DEPARTMENT' and closed_on is null and id <> ${agencyId(county, 'DISCIPLINE')}) u
     where u.id <> ${search.from.id} and ${matchesSearch(search, sql`u.id`, placeName(sql`u.id`))} group by u.id order by agreed desc, name limit ${maxChoices}`)

@@ -2,7 +2,7 @@
 import { numberInParts } from '#contract/core/cases'
 import { selectDeathIds } from '#modules/directory/persons'
 import { type Context, type LocalizedText, sql } from '#platform'
-import { getPersonAnswers } from '#procedures'
+import { getPersonAnswers, getMemberAnswers } from '#procedures'
 import type { CaseDetail } from './caseDetail.ts'
 
 /** SQL: concerned person `c` is expected to be alive. The field `deceased` names a dead person on purpose. */
@@ -19,11 +19,11 @@ const applicantFields = ['applicant', 'person']
 
 /** Warns an office of the dead people in a case. An applicant can enter any identity number, and so must not see these. */
 export async function listDeathWarnings(ctx: Context, { county, id, applicantId, life }: CaseDetail): Promise<LocalizedText[]> {
-  const people = getPersonAnswers(life.answers)
+  const people = [...getPersonAnswers(life.answers), ...getMemberAnswers(life.answers)]
   if (applicantId === null && people.length === 0) return []
   const deaths = await ctx.query(sql<{ field: string | null; number: string | null }>`
     select who.field, k.number from (
-      select c.field, c.identity_hash, null::uuid as id from cases.concerned c where c.county = ${county} and c.case_id = ${id} and ${isLivingPerson}
+      select c.field, c.identity_hash, c.member_id as id from cases.concerned c where c.county = ${county} and c.case_id = ${id} and ${isLivingPerson}
       union all select null, null, ${applicantId}::uuid) who
     cross join lateral (${selectDeathIds({ hashes: sql`array[who.identity_hash]`, ids: sql`array[who.id]` })}) d
     left join cases.case k on k.id = d.id order by k.opened_on, k.number`)

@@ -11,6 +11,7 @@ import {
   type Services,
   sql,
 } from '#platform'
+import { requestStaffingCheck } from '#modules/core/staffing'
 
 const jobName = 'identity.recheckApprovals'
 
@@ -31,16 +32,20 @@ export async function recheckApprovalsNaming(ctx: Context, ids: readonly string[
 }
 
 export const approvalReferences: References = {
-  node_id: nodeReference({
-    on: ['merged', 'dissolved', 'closed'],
-    policy: 'end',
-    isLive: () => isPendingApprovalSql,
-    describe: (count) => ({
-      zh: `该单位有${count}项申请待复核，其中无法继续办理的将自动终止，并通知申请人。`,
-      en: `Of its requests that await approval (${count}), those that can no longer succeed will end. Their requesters will be told.`,
-    }),
-    run: (ctx, { from, into }) => recheckApprovalsNaming(ctx, [from.id, into.id]),
-  }),
+  node_id: nodeReference(
+    {
+      on: ['merged', 'dissolved', 'closed'],
+      policy: 'end',
+      isLive: () => isPendingApprovalSql,
+      describe: (count) => ({
+        zh: `该单位有${count}项申请待复核，其中无法继续办理的将自动终止，并通知申请人。`,
+        en: `Of its requests that await approval (${count}), those that can no longer succeed will end. Their requesters will be told.`,
+      }),
+      run: (ctx, { from, into }) => recheckApprovalsNaming(ctx, [from.id, into.id]),
+    },
+    // The approvers above the new parent are asked.
+    { on: ['moved'], policy: 'follow', run: (ctx, { from }) => requestStaffingCheck(ctx, from) },
+  ),
   account_id: personReference(
     { on: 'died', policy: 'end', run: (ctx) => addJob(ctx, jobName, { isDeath: true }, { key: `${jobName} deaths` }) },
     {

@@ -23,7 +23,7 @@ export function StatusPage() {
   return (
     <div className="page">
       <QueryBoundary request={request}>
-        {({ checks, failures }) => {
+        {({ checks, failures, catchUp }) => {
           const count = checks.filter(({ ok }) => !ok).length
           return (
             <Flex vertical gap={16} style={{ marginTop: 16 }}>
@@ -32,6 +32,7 @@ export function StatusPage() {
                 type={count > 0 ? 'warning' : 'success'}
                 title={t(count > 0 ? 'status.faults' : 'status.healthy', { count })}
               />
+              {catchUp.backfills + catchUp.changes > 0 && <Alert showIcon type="info" title={t('status.catchUp', catchUp)} />}
               <Table<StatusCheck>
                 size="middle"
                 pagination={false}

@@ -161,8 +161,8 @@ async function beginSession(ctx: Context, seated: ExpertSession): Promise<void> 
   )
     throw domainError(
       'WRONG_STATE',
-      `${session.unitName}已撤销或合并，本场不再举行。`,
-      `${session.unitName} was dissolved or merged. The session will not be held.`,
+      `${session.unitName}已撤销、合并或改隶，本场不再举行。`,
+      `${session.unitName} was dissolved, merged or moved. The session will not be held.`,
     )
   await ctx.query(sql`
     update assessments.assessment set state = 'BEGUN', version = version + 1

@@ -24,6 +24,9 @@ const endingCodes: string[] = procedures.flatMap(({ code, steps }) =>
   Object.values(steps).some(({ onDeath }) => onDeath === true) ? [code] : [],
 )
 
+/** The fields that name the member whom a case is about. A case goes on without other named members, such as a contact. */
+const subjectFields = ['member', ...procedures.flatMap(({ steps }) => Object.values(steps).flatMap(({ onDeparture }) => onDeparture ?? []))]
+
 const selectCasesNaming = ({ identityHash }: Death) => sql`
   select c.county, c.case_id from cases.concerned c where c.identity_hash = ${identityHash} and ${isLivingPerson}`
 
@@ -34,6 +37,7 @@ export const isForDeceasedSql = (death: Death): RawBuilder<boolean> => sql`(t.co
 
 /** SQL: does case `t` name this person, have them as its applicant, or wait for them? */
 const involvesDeceasedSql = (death: Death): RawBuilder<boolean> => sql`(t.county, t.id) in (${selectCasesNaming(death)}
+  union select county, case_id from cases.concerned where member_id = any(${death.ids}::uuid[]) and field = any(${subjectFields}::text[])
   union select county, id from cases.case where applicant_id = any(${death.ids}::uuid[])
   union select county, case_id from cases.turn where person_id = any(${death.ids}::uuid[]) and done_on is null)`
 

@@ -50,8 +50,8 @@ export const ownerReference: Reference = nodeReference({
   isLive: ({ county }) => sql`t.county = ${county} and ${isWithdrawnSql}`,
   kinds: { value: sql`t.procedure`, name: (code) => procedures.findLast((each) => each.code === code)?.words },
   describe: (count, kinds) => ({
-    zh: `${count}件预约或申请${kinds.zh}将自动撤回。`,
-    en: `Bookings and requests (${count}) will be withdrawn${kinds.en}.`,
+    zh: `${count}件预约、申请或协议${kinds.zh}将自动终止。`,
+    en: `Bookings, requests and agreements (${count}) will end${kinds.en}.`,
   }),
   async run(ctx, { from }) {
     const open = await ctx.query(sql<{ county: string; id: string }>`

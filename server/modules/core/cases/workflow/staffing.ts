@@ -25,7 +25,7 @@ interface PendingTurn {
 }
 
 /**
- * Describes who may take a step for any of these sides. Returns nothing if a private person may take it, or if no office is known yet.
+ * Describes who may take a step for any of these sides. Returns nothing if a private person may take it, or if its office is not known yet or has ended.
  * @param steps the step, followed by those that the side could take instead
  */
 function toRequiredStep(
@@ -39,7 +39,7 @@ function toRequiredStep(
   if (sides.some((side) => defined.sides[side] !== 'machine' && !isOffice(defined.sides[side]))) return []
   const [first, ...others] = sides.flatMap((sideName) => {
     const [side, office] = [defined.sides[sideName], offices.get(sideName)]
-    const isActive = office !== undefined && isSideActive(defined, sideName, life)
+    const isActive = office !== undefined && office.ended !== true && isSideActive(defined, sideName, life)
     return isActive && isOffice(side) ? [{ id: office.id, path: office.path, permission: permissionOf(side) }] : []
   })
   if (first === undefined) return []

@@ -39,7 +39,8 @@ export async function readOfficeCase(
   if (turn === undefined) throw new DomainError('NOT_FOUND')
   if (isAccused(detail, ctx.account.name) || !mayReadProcedure(ctx, detail.defined, node)) throw new DomainError('NOT_FOUND')
   if (fileSubjectId(detail) === ctx.account.subjectId || (await isExcludedFromCase(ctx, detail))) throw new DomainError('NOT_FOUND')
-  const raised = turns.flatMap(({ side, raised: now }) => (now ? [side] : []))
+  // A superior that has taken over the turn of an ended organisation acts for that side until the case closes.
+  const raised = turns.flatMap(({ side, raised: now }) => (now || detail.offices.get(side)?.ended === true ? [side] : []))
   const reader = officeReader(ctx, detail, node, raised, turn.counters)
   return hideEntriesAfterRemoval(redactForReader(detail, reader, ctx.account.name), reader, turns)
 }
