@@ -2,7 +2,7 @@
  * Three-way merge of concurrent edits. These pure functions run on both the phone and the server.
  *
  * Changes to different fields both apply. If both sides changed one field, the stored value stays and the other becomes a conflict for a
- * person to resolve; an agenda is merged item by item. Nothing is dropped silently. Attendance has its own precedence: being seen in the room wins.
+ * person to resolve; the lists of a record are merged row by row. Nothing is dropped silently. Attendance has its own precedence: being seen in the room wins.
  */
 import type { z } from 'zod'
 import type { AttendanceInput } from '../party-life/attendance.ts'
@@ -41,33 +41,61 @@ export function merge(base: Fields | undefined, mine: Fields, theirs: Fields): M
       else merged.conflicts.push({ field, mine: ifMine, theirs: ifTheirs })
     }
   }
+  keepReferencedItems(merged, mine, theirs)
   return merged
 }
 
 type Versions<Value> = readonly [base: Value, mine: Value, theirs: Value]
 type Winner = 'mine' | 'theirs'
-type Item = Fields & { id: string }
 
 const pick = <Value>([base, mine, theirs]: Versions<Value>, winner: Winner): Value =>
   same(mine, base) || (winner === 'theirs' && !same(theirs, base)) ? theirs : mine
 
-/** Merges a field that both sides have changed. Only an agenda has parts; any other field takes the winner's value. */
+/** What a row of each list is about. Rows about the same thing are compared together, so that a vote that both have recorded counts once. */
+const rowSubjects: Readonly<Record<string, (row: Fields) => unknown>> = {
+  agenda: (row) => row['id'],
+  fileIds: (id) => id,
+  resolutions: (row) => row['itemId'],
+  speeches: (row) => [row['itemId'], row['memberId']].join(),
+}
+
+/** Merges a field that both sides have changed: a list row by row, and an agenda item field by field. Any other takes the winner's value. */
 export function mergeField(field: string, versions: Versions<unknown>, winner: Winner): unknown {
-  if (field !== 'agenda' || !versions.every((each) => Array.isArray(each))) return versions[winner === 'mine' ? 1 : 2]
-  const [base, mine, theirs] = versions as Versions<Item[]>
-  const oldIds = (items: Item[]) => items.flatMap(({ id }) => (base.some((old) => old.id === id) ? id : []))
-  const isReordered = (items: Item[]) =>
-    !same(
-      oldIds(items),
-      oldIds(base).filter((id) => oldIds(items).includes(id)),
-    )
+  const subjectOf = rowSubjects[field]
+  if (subjectOf === undefined || !versions.every((each) => Array.isArray(each))) return versions[winner === 'mine' ? 1 : 2]
+  const lists = versions as Versions<Fields[]>
+  const [base = [], mine = [], theirs = []] = lists.map((rows) => rows.map(subjectOf))
+  const shared = (subjects: unknown[], others: unknown[]) => subjects.filter((subject) => others.includes(subject))
+  const isReordered = (subjects: unknown[]) => !same(shared(subjects, base), shared(base, subjects))
   const keepsMyOrder = isReordered(mine) && (winner === 'mine' || !isReordered(theirs))
-  const ids = new Set((keepsMyOrder ? [...mine, ...theirs] : [...theirs, ...mine]).map(({ id }) => id))
-  return [...ids].flatMap((id) => {
-    const [old, my, their] = [base, mine, theirs].map((items) => items.find((item) => item.id === id))
-    if (!old || !my || !their) return pick([old, my, their], winner) ?? []
-    return Object.fromEntries(Object.keys(my).map((key) => [key, pick([old[key], my[key], their[key]], winner)]))
+  return [...new Set(keepsMyOrder ? [...mine, ...theirs] : [...theirs, ...mine])].flatMap((subject) => {
+    const [old = [], my = [], their = []] = lists.map((rows) => rows.filter((row) => subjectOf(row) === subject))
+    if (field !== 'agenda' || !old[0] || !my[0] || !their[0]) return pick([old, my, their], winner)
+    return Object.fromEntries(Object.keys(my[0]).map((key) => [key, pick([old[0]?.[key], my[0]?.[key], their[0]?.[key]], winner)]))
   })
+}
+
+/** Puts back the agenda items that one side has removed while the other has added a vote or a speech to them. */
+function keepReferencedItems({ fields, taken, conflicts }: Merged, mine: Fields, theirs: Fields): void {
+  const rowsOf = (value: unknown) => (Array.isArray(value) ? (value as Fields[]) : [])
+  const conflictOf = (name: string) => conflicts.find(({ field }) => field === name)
+  const itemIds = ['resolutions', 'speeches']
+    .flatMap((name) => [...rowsOf(fields[name]), ...rowsOf(conflictOf(name)?.mine)])
+    .map((row) => row['itemId'])
+  const needed = new Map(
+    [...rowsOf(mine['agenda']), ...rowsOf(theirs['agenda'])].flatMap((item) =>
+      itemIds.includes(item['id']) ? [[item['id'], item] as const] : [],
+    ),
+  )
+  const withNeeded = (agenda: unknown) => [
+    ...rowsOf(agenda),
+    ...[...needed.values()].filter(({ id }) => !rowsOf(agenda).some((item) => item['id'] === id)),
+  ]
+  if (needed.size === 0) return
+  const conflict = conflictOf('agenda')
+  fields['agenda'] = withNeeded(fields['agenda'])
+  if (conflict !== undefined) Object.assign(conflict, { mine: withNeeded(conflict.mine), theirs: fields['agenda'] })
+  else if (!taken.includes('agenda') && !same(fields['agenda'], mine['agenda'])) taken.push('agenda')
 }
 
 const timestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/

@@ -18,6 +18,9 @@ interface ConflictTableProps {
   onTake: () => void
 }
 
+/** Scrolls to the page's conflict, for a save button that waits for its resolution. */
+export const focusConflict = (): void => document.querySelector<HTMLElement>('.conflict')?.focus()
+
 /** Shows an edit conflict side by side, on the phone and the console. Nothing is overwritten until the user has chosen and saved again. */
 export function ConflictTable({ fields, onKeepMine, onTake }: ConflictTableProps) {
   const t = useT()

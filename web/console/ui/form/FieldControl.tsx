@@ -1,6 +1,6 @@
 import { Checkbox, Input, Radio } from 'antd'
 import type { ChangeEvent, ReactElement } from 'react'
-import { formatFieldInput, parseFieldInput } from '../../../shared/core/cases/fieldInput.ts'
+import { formatFieldInput } from '../../../shared/core/cases/fieldInput.ts'
 import type { BoundField } from '../../../shared/form/fields.ts'
 import { optionLabel } from '../../../shared/questions.ts'
 import { NativeSelect } from '../field/NativeSelect.tsx'
@@ -8,6 +8,7 @@ import { DayField } from '../field/DayField.tsx'
 import { LongText } from '../field/LongText.tsx'
 import { NumberField } from '../field/NumberField.tsx'
 import { TimeField } from '../field/TimeField.tsx'
+import { useFieldText } from '../../../shared/core/cases/useFieldText.ts'
 
 /** Maps a field type to the console's control. `Field` adds `aria`, the attributes that link it to its label and error. */
 export function FieldControl({ definition, value, onChange, ...aria }: Omit<BoundField, 'error'>): ReactElement | null {
@@ -15,6 +16,7 @@ export function FieldControl({ definition, value, onChange, ...aria }: Omit<Boun
   const text = formatFieldInput('text', value)
   const onText = ({ target }: ChangeEvent<{ value: string }>): void => onChange(target.value)
   const input = { ...aria, value: text, onChange: onText }
+  const parsed = useFieldText(type === 'number' || type === 'money' || type === 'account' ? type : 'text', value, onChange)
   switch (type) {
     case 'text':
       if (definition.lines === undefined)
@@ -39,18 +41,11 @@ export function FieldControl({ definition, value, onChange, ...aria }: Omit<Boun
     case 'number':
     case 'money':
     case 'account':
-      // Uncontrolled, so that parsing does not turn "1." into "1" while the user types.
-      return (
-        <Input
-          {...aria}
-          defaultValue={formatFieldInput(type, value)}
-          onChange={({ target }) => onChange(parseFieldInput(type, target.value))}
-        />
-      )
+      return <Input {...aria} {...parsed} />
     case 'day':
       return <DayField {...aria} value={text || null} onDay={(day) => (day === null && definition.needed) || onChange(day)} />
     case 'native date':
-      return <Input {...aria} type="date" defaultValue={text} onChange={onText} />
+      return <Input {...aria} type="date" {...parsed} />
     case 'time':
       return <TimeField {...aria} value={text} onTime={onChange} />
     case 'yes/no':

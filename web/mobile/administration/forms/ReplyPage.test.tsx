@@ -38,3 +38,20 @@ test.each([
   await press('提交')
   await expect.poll(async () => (await person.call(getReply, { params })).answers).toEqual({ place: '活动室', contact: '乙', note })
 })
+
+test('a number field shows the colleague’s value after a merge', async () => {
+  const person = await signInApi('李阿普', 'BRANCH_SECRETARY')
+  const fields: DesignField[] = [textField('place', '地点'), { key: 'seats', label: '座位', type: 'NUMBER', required: true }]
+  const { id } = await publish(deskOf(person, demoId('branch', '隔界村')), designOf({ audience: 'ANYONE', fields }))
+  const { params, body } = replyTo(id, { place: '村口', seats: 44 })
+  const { revision } = await person.call(putReply, { params, body })
+  await render(`/forms/replies/${params.replyId}`, '李阿普')
+  await press('修改后重新提交')
+  await fill('地点', '活动室')
+  await fill('座位', '44.')
+  await screen.findByDisplayValue('44.')
+  await person.call(putReply, { params, body: { ...body, revision, answers: { place: '村口', seats: 55 } } })
+  await press('提交')
+  await press('合并，继续编辑')
+  expect(await screen.findByDisplayValue('55')).toBeDefined()
+})

@@ -8,6 +8,7 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { formatVote, type Vote } from '../../../shared/party-life/meetings/votes.ts'
 
 type Conflict = z.output<typeof ConflictShape>
 
@@ -65,6 +66,7 @@ function ConflictValue({ value, language }: { value: unknown; language: Language
     if (each === null || each === undefined || each === '') return t('mobile.sync.empty')
     if (typeof each === 'string') return timestampPattern.test(each) ? formatDateTime(each, language) : each
     if (typeof each !== 'object') return JSON.stringify(each)
+    if ('agree' in each) return formatVote(each as Vote)
     const { name, state, title, note, gist } = each as Record<string, unknown>
     const stateLabel = isAttendanceState(state) ? t(attendanceStates.words[state]) : undefined
     return [name, title, note, gist, stateLabel].filter((part) => typeof part === 'string' && part !== '').join(' · ')

@@ -1,5 +1,5 @@
 import type { ComponentProps, ReactElement } from 'react'
-import { formatFieldInput, parseFieldInput } from '../../../shared/core/cases/fieldInput.ts'
+import { formatFieldInput } from '../../../shared/core/cases/fieldInput.ts'
 import type { BoundField } from '../../../shared/form/fields.ts'
 import { optionLabel } from '../../../shared/questions.ts'
 import { Choice } from '../Choice.tsx'
@@ -7,6 +7,7 @@ import { Dictate } from '../Dictate.tsx'
 import { Field } from '../Field.tsx'
 import { NativeSelect } from '../NativeSelect.tsx'
 import { Checkbox, CheckboxGroup, RadioGroup } from './OptionControls.tsx'
+import { useFieldText } from '../../../shared/core/cases/useFieldText.ts'
 
 /** Renders a control with the attributes that link it to its label and error. */
 export type RenderControl = ComponentProps<typeof Field>['children']
@@ -32,13 +33,11 @@ export function FormField({ definition, onEnter, renderControl, ...field }: Form
   const input = (props: ComponentProps<'input'>): ReactElement => labelled((aria) => <input {...aria} {...props} />)
   const textarea = (rows: number, maxLength: number): ReactElement =>
     labelled((aria) => <textarea {...aria} {...controlled} rows={rows} maxLength={maxLength} />)
-  // Uncontrolled, so that parsing does not turn "1." into "1" while the user types.
-  const parsed = (format: Parameters<typeof parseFieldInput>[0]): ComponentProps<'input'> => ({
+  const parsed: ComponentProps<'input'> = {
+    ...useFieldText(type === 'number' || type === 'money' || type === 'account' ? type : 'text', value, onChange),
     autoComplete: 'off',
-    defaultValue: formatFieldInput(format, value),
     onKeyDown: ({ key }) => key === 'Enter' && onEnter?.(),
-    onChange: ({ target }) => onChange(parseFieldInput(format, target.value)),
-  })
+  }
 
   switch (type) {
     case 'text': {
@@ -70,11 +69,11 @@ export function FormField({ definition, onEnter, renderControl, ...field }: Form
     case 'number':
     case 'money':
     case 'account':
-      return input({ ...parsed(type), type: 'text', inputMode: type === 'account' ? 'numeric' : 'decimal' })
+      return input({ ...parsed, type: 'text', inputMode: type === 'account' ? 'numeric' : 'decimal' })
     case 'day':
       return input({ ...controlled, type: 'date' })
     case 'native date':
-      return input({ ...parsed('day'), type: 'date', min: definition.min, max: definition.max })
+      return input({ ...parsed, type: 'date', min: definition.min, max: definition.max })
     case 'time':
       return input({ ...controlled, type: 'time' })
     case 'yes/no':

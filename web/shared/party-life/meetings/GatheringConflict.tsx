@@ -1,6 +1,6 @@
 /** Shows what another user has saved meanwhile in a gathering's plan or record, and merges it as the server merges an offline edit. */
 import type { ReactElement } from 'react'
-import { ballots, gatheringModes, resolutionKinds, segmentKinds } from '#contract/party-life/meetings'
+import { gatheringModes, segmentKinds } from '#contract/party-life/meetings'
 import { type Fields, merge, same } from '#contract/portal/merge'
 import { nameOfField, planned } from '#contract/portal/sync'
 import { type ConflictRow, ConflictTable } from '../../form/ConflictTable.tsx'
@@ -8,7 +8,9 @@ import { translate } from '../../i18n.ts'
 import { type Edit, optionLabel } from '../../questions.ts'
 import type { Gathering } from './gathering.ts'
 import { type PlanFormState, type PlanValues, toPlanValues } from './plan.ts'
-import { type Item, type RecordFormState, type RecordValues, snapshotRecord } from './record.ts'
+import { type Item, type RecordFormState, type RecordValues, snapshotRecord, type Speech } from './record.ts'
+import { formatVote, type Vote } from './votes.ts'
+import { newId } from '../../device.ts'
 
 interface ConflictProps<Values> {
   /** The fields of the request body: when editing began, as typed, and as stored now. */
@@ -17,6 +19,8 @@ interface ConflictProps<Values> {
   values: Pick<Edit<Values>, 'value' | 'saved'>
   /** For each field of the body except the agenda: the form values that it is made from, and its text. */
   describe: (values: Values) => Record<string, [part: Partial<Values>, text: string]>
+  /** Converts the merged body's lists, which can have rows of both users, to form values. */
+  toLists: (body: Fields) => Record<string, Partial<Values>>
   /** Gets the values that the form takes over. */
   onResolve: (part: Partial<Values>) => void
 }
@@ -24,42 +28,40 @@ interface ConflictProps<Values> {
 const formatItem = (item: Item | undefined): string =>
   item === undefined ? translate('formFields.conflict.removed') : `${item.title}\n${item.note}`.trim()
 
-/** Lists the agenda items that the other user has changed. @param ifMine the merged agenda if this user's changes win */
-function listAgendaChanges(typed: Item[], ifMine: Item[], ifTheirs: Item[]): ConflictRow[] {
-  const name = translate(nameOfField('agenda'))
-  const rows = [...new Set([...ifTheirs, ...typed].map(({ id }) => id))].flatMap((id): ConflictRow[] => {
+/** Lists the agenda items that the other user has changed, and their order. @param ifMine the merged agenda if this user's changes win */
+function listAgendaChanges(typed: Item[], stored: Item[], ifMine: Item[], ifTheirs: Item[]): ConflictRow[] {
+  const label = translate(nameOfField('agenda'))
+  const rows = [...new Set([...ifTheirs, ...typed].map(({ id }) => id))].flatMap((id, n): ConflictRow[] => {
     const [own, mine, theirs] = [typed, ifMine, ifTheirs].map((items) => items.find((item) => item.id === id))
-    return same(own, theirs) ? [] : [{ key: id, name, mine: same(mine, theirs) ? null : formatItem(own), theirs: formatItem(theirs) }]
+    const row = { key: id, name: `${label} ${n + 1}`, mine: same(mine, theirs) ? null : formatItem(own), theirs: formatItem(theirs) }
+    return same(own, theirs) ? [] : [row]
   })
-  if (rows.length > 0) return rows
+  const orderOf = (items: Item[], among: Item[]) => items.flatMap(({ id }) => (among.some((item) => item.id === id) ? id : []))
+  const isReordered = (one: Item[], other: Item[]) => !same(orderOf(one, other), orderOf(other, one))
+  if (!isReordered(typed, ifTheirs)) return rows
   const titlesOf = (items: Item[]) => items.map(({ title }) => title).join('\n')
-  return [{ key: 'order', name, mine: same(ifMine, ifTheirs) ? null : titlesOf(typed), theirs: titlesOf(ifTheirs) }]
+  const name = `${label}\n${translate('formFields.conflict.order')}`
+  return [...rows, { key: 'order', name, mine: isReordered(ifMine, ifTheirs) ? titlesOf(typed) : null, theirs: titlesOf(stored) }]
 }
 
-function Conflict<Values extends { agenda: Item[] }>({ bodies, values, describe, onResolve }: ConflictProps<Values>): ReactElement {
+function Conflict<Values>({ bodies, values, describe, toLists, onResolve }: ConflictProps<Values>): ReactElement {
   const [mine, theirs] = [describe(values.value), describe(values.saved)]
-  const { fields, taken, conflicts } = merge(bodies.base, bodies.mine, bodies.theirs)
+  const { fields: ifTheirs, taken, conflicts } = merge(bodies.base, bodies.mine, bodies.theirs)
+  const ifMine = { ...ifTheirs, ...Object.fromEntries(conflicts.map((conflict) => [conflict.field, conflict.mine])) }
   const contested = conflicts.map(({ field }) => field)
-  const agendaIfTheirs = fields['agenda'] as Item[]
-  const agendaIfMine = (conflicts.find(({ field }) => field === 'agenda')?.mine ?? agendaIfTheirs) as Item[]
-  const rows = [...contested, ...taken].flatMap((key): ConflictRow[] => {
-    if (key === 'agenda') return listAgendaChanges(bodies.mine['agenda'] as Item[], agendaIfMine, agendaIfTheirs)
-    const [own = '', stored] = [mine[key]?.[1], theirs[key]?.[1]]
-    return stored === undefined
-      ? []
-      : [{ key, name: translate(nameOfField(key)), mine: contested.includes(key) ? own : null, theirs: stored }]
+  const changed = [...contested, ...taken]
+  const agendaOf = (body: Fields) => body['agenda'] as Item[]
+  const rows = changed.flatMap((key): ConflictRow[] => {
+    if (key === 'agenda') return listAgendaChanges(agendaOf(bodies.mine), agendaOf(bodies.theirs), agendaOf(ifMine), agendaOf(ifTheirs))
+    const [own = '', stored = ''] = [mine[key]?.[1], theirs[key]?.[1]]
+    return [{ key, name: translate(nameOfField(key)), mine: contested.includes(key) ? own : null, theirs: stored }]
   })
-  function resolve(adopted: readonly string[], agenda: Item[]): void {
-    const isAgendaMerged = [...contested, ...taken].includes('agenda')
-    onResolve(Object.assign({}, ...adopted.map((key) => theirs[key]?.[0]), isAgendaMerged && { agenda }) as Partial<Values>)
+  function resolve(adopted: readonly string[], body: Fields): void {
+    const lists = toLists(body)
+    const parts = changed.map((key) => lists[key] ?? (adopted.includes(key) ? theirs[key]?.[0] : undefined))
+    onResolve(Object.assign({}, ...parts) as Partial<Values>)
   }
-  return (
-    <ConflictTable
-      fields={rows}
-      onKeepMine={() => resolve(taken, agendaIfMine)}
-      onTake={() => resolve([...taken, ...contested], agendaIfTheirs)}
-    />
-  )
+  return <ConflictTable fields={rows} onKeepMine={() => resolve(taken, ifMine)} onTake={() => resolve(changed, ifTheirs)} />
 }
 
 /** @param saved the stored record as form values */
@@ -67,10 +69,8 @@ export function RecordConflict({ recording, saved }: { recording: RecordFormStat
   const { gathering, record, change } = recording
   const upon = snapshotRecord(gathering)
   const nameOf = (id: string) => gathering.roster.find(({ memberId }) => memberId === id)?.name ?? ''
-  const formatVote = ({ title, kind, ballot, agree, against, abstain, writtenOpinions, papers }: RecordValues['votes'][number]) => {
-    const counts = [agree, against, abstain, writtenOpinions, ...Object.values(papers ?? {})]
-    return [title, translate(resolutionKinds.words[kind]), translate(ballots.words[ballot]), counts.join('/')].join(' · ')
-  }
+  const withKeys = <Row,>(rows: unknown) => (rows as Row[]).map((row) => ({ ...row, key: newId() }))
+  const knownFiles = [...saved.files, ...record.files]
   return (
     <Conflict<RecordValues>
       bodies={{ base: record.upon, mine: recording.body(), theirs: upon }}
@@ -84,6 +84,12 @@ export function RecordConflict({ recording, saved }: { recording: RecordFormStat
         resolutions: [{ votes }, votes.map(formatVote).join('\n')],
         fileIds: [{ files }, files.map(({ name }) => name).join('\n')],
         lateReason: [{ lateReason }, lateReason],
+      })}
+      toLists={({ agenda, speeches, resolutions, fileIds }) => ({
+        agenda: { agenda: agenda as Item[] },
+        speeches: { speeches: withKeys<Speech>(speeches) },
+        resolutions: { votes: withKeys<Vote>(resolutions) },
+        fileIds: { files: (fileIds as string[]).flatMap((id) => knownFiles.find(({ fileId }) => fileId === id) ?? []) },
       })}
       onResolve={(part) => change({ ...part, upon })}
     />
@@ -115,6 +121,7 @@ export function PlanConflict({ planning, upon, gathering, onResolve }: PlanConfl
         hostId: [{ hostId, hostName }, gathering.roster.find(({ memberId }) => memberId === hostId)?.name ?? hostName],
         guests: [{ guests }, guests.map(({ name }) => name).join('\n')],
       })}
+      toLists={({ agenda }) => ({ agenda: { agenda: agenda as Item[] } })}
       onResolve={onResolve}
     />
   )

@@ -3,7 +3,7 @@ import { ballots, resolutionKinds, resolutionKindsAt } from '#contract/party-lif
 import { votingBodyOf, countRoster, evaluateVote, parseMotion, describeBallotCounts, validateVoteCounts } from '#rules'
 import { newId } from '../../device.ts'
 import type { Gathering } from './gathering.ts'
-import { useLocalize, useT } from '../../i18n.ts'
+import { useLocalize, useT, translate } from '../../i18n.ts'
 import { optionsFrom, type Questions } from '../../questions.ts'
 
 type Resolution = Gathering['resolutions'][number]
@@ -17,6 +17,13 @@ export type Vote = Pick<
 export const voteOf = (resolution: Resolution): Vote => {
   const { itemId, title, kind, ballot, agree, against, abstain, writtenOpinions, papers } = resolution
   return { itemId, title, kind, ballot, agree, against, abstain, writtenOpinions, papers, key: newId() }
+}
+
+/** Words a vote with all its numbers, for comparing two versions of it. */
+export function formatVote({ title, kind, ballot, agree, against, abstain, writtenOpinions, papers }: Omit<Vote, 'key'>): string {
+  const numbers = { ...papers, agree, against, abstain, ...(writtenOpinions > 0 && { writtenOpinions }) }
+  const counts = Object.entries(numbers).map(([name, count]) => `${translate(`shared.vote.${name as keyof typeof numbers}`)} ${count}`)
+  return [title, translate(resolutionKinds.words[kind]), translate(ballots.words[ballot]), ...counts].join(' · ')
 }
 
 /** Creates a vote in which all present voters agree by default. An admission motion gets the kind ADMISSION. */

@@ -18,6 +18,7 @@ import { isPhoto } from '../../../../shared/party-life/meetings/PhotoGrid.tsx'
 import { AttachmentsField } from '../../../ui/field/AttachmentsField.tsx'
 import { Speeches } from './Speeches.tsx'
 import { RecordConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
+import { focusConflict } from '../../../../shared/form/ConflictTable.tsx'
 
 const endOf = ({ actualStart, plannedStart, plannedEnd }: Gathering, now: string) =>
   proposedEnd(actualStart ?? plannedStart, plannedEnd, now)
@@ -40,7 +41,7 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
   async function save() {
     if (form.current?.reportValidity() === false) return
     const latest = await readAgain(gathering)
-    if (!same(record.upon, snapshotRecord(latest))) return
+    if (!same(record.upon, snapshotRecord(latest))) return focusConflict()
     await putting.run(putRecord, { body: recording.body(latest) })
     draft.clear()
     toast(t('console.minutes.saved'))
@@ -91,7 +92,6 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
         <Button
           type={draft.changed || gathering.state === 'IN_PROGRESS' ? 'primary' : 'default'}
           loading={putting.busy}
-          disabled={isOvertaken}
           onClick={() => void save().catch(() => {})}
         >
           {t('console.minutes.save')} <kbd>Ctrl S</kbd>

@@ -28,6 +28,7 @@ import { AgendaFields } from './AgendaFields.tsx'
 import { PlanFields } from './PlanFields.tsx'
 import { SameMonth } from './SameMonth.tsx'
 import { PlanConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
+import { focusConflict } from '../../../../shared/form/ConflictTable.tsx'
 
 interface NewPlanProps {
   selectedId: string
@@ -98,7 +99,7 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
   async function save() {
     if (form.current?.reportValidity() === false) return
     const latest = before && (await readAgain(before))
-    if (latest && !same(draft.value.upon, planned(latest))) return
+    if (latest && !same(draft.value.upon, planned(latest))) return focusConflict()
     const gathering = await putting.run(putGathering, { body: { ...planning.body(), version: latest?.version } })
     draft.clear()
     toast(t('console.plan.saved'))
@@ -141,7 +142,7 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
         <Button
           type={before === undefined || draft.changed ? 'primary' : 'default'}
           loading={putting.busy}
-          disabled={hasConflict || kinds.length === 0}
+          disabled={kinds.length === 0}
           onClick={() => void save().catch(() => {})}
         >
           {t('console.plan.save')} <kbd>Ctrl ⏎</kbd>

@@ -40,6 +40,7 @@ import { RecordAttendance } from './RecordAttendance.tsx'
 import { RecordItem, Speeches } from './RecordItem.tsx'
 import { WithGathering } from './WithGathering.tsx'
 import { RecordConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
+import { focusConflict } from '../../../../shared/form/ConflictTable.tsx'
 
 export function RecordPage(path: GatheringPath) {
   const t = useT()
@@ -98,6 +99,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
 
   function submit(event: FormEvent) {
     event.preventDefault()
+    if (isOvertaken) return focusConflict()
     const saved = (isDone: boolean) => {
       if (!isDone) return
       draft.clear()
@@ -123,7 +125,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
           {record.votes.length === 0 && <DecisionLinks record={gathering} />}
           <p className="note">{t('mobile.record.signNote')}</p>
           <div className="acts">
-            <button type="submit" form="record" className="button" disabled={isBusy || !canEdit || isOvertaken}>
+            <button type="submit" form="record" className="button" disabled={isBusy || !canEdit}>
               {t('mobile.record.save')}
             </button>
           </div>
