@@ -44,10 +44,12 @@ export const coBuilding = procedure({
     AGREED: { words: { zh: '共建中', en: 'Active' }, until: 'until', otherwise: 'expire' },
     OVER: { words: { zh: '协议已结束', en: 'Ended' }, end: 'done' },
     REFUSED: { words: { zh: '未达成协议', en: 'Declined' }, end: 'refused' },
+    WITHDRAWN: { words: { zh: '已撤回', en: 'Withdrawn' }, end: 'withdrawn' },
   },
   steps: {
     agree: { words: { zh: '同意共建', en: 'Approve' }, from: 'REPORTED', by: 'community', to: 'AGREED' },
     refuse: { words: { zh: '不同意', en: 'Decline' }, from: 'REPORTED', by: 'community', to: 'REFUSED', form: 'reason' },
+    withdraw: { words: { zh: '撤回', en: 'Withdraw' }, from: 'REPORTED', by: 'unit', to: 'WITHDRAWN', anytime: true, onSideEnd: true },
     expire: { words: { zh: '协议到期', en: 'Agreement expired' }, from: 'AGREED', by: 'machine', to: 'OVER' },
     end: {
       words: { zh: '提前终止', en: 'Terminate' },

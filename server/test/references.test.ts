@@ -36,7 +36,7 @@ import { transactAsOwner } from '../archive/installation.ts'
 
 const county = '532530'
 const today = dayOf(new Date())
-const unusedNames = Array.from({ length: 46 }, (_, n) => `第${n}党支部`)
+const unusedNames = Array.from({ length: 51 }, (_, n) => `第${n}党支部`)
 let testApp: TestApp
 
 beforeAll(async () => {
@@ -308,6 +308,37 @@ test.each(['moves', 'is merged into one under another committee'])(
   },
 )
 
+test.each(['moves', 'is merged'])(
+  'when a branch %s, a case that went up for lack of a second officer leaves the former superior',
+  async (change) => {
+    const [branch, former, next] = [nextBranch(), await adminOf('甲镇党委'), await adminOf('乙镇党委')]
+    const answers = { title: '党费收支', kind: 'PARTY', text: '慰问困难党员。', reach: 'EVERYBODY', until: '2199-01-01' }
+    const caseId = await (await secretaryOf(branch)).open('disclosure', answers)
+    const statusFor = async ({ person, organisationId }: Desk) => (await person.ask(getCase, { params: { organisationId, caseId } })).status
+    expect(await statusFor(former)).toBe(200)
+    const moved = change === 'moves' ? branch : nextBranch()
+    await commitChange(moved, { kind: 'MOVE', newParentId: next.organisationId })
+    if (moved !== branch) await commitChange(branch, { kind: 'MERGE', into: moved.id })
+    await testApp.catchUp()
+    expect([await statusFor(former), await statusFor(next)]).toEqual([404, 200])
+    await next.take(caseId, 'publish', { clean: true })
+  },
+)
+
+test('after a move, the former superior no longer expects the secretary’s report', async () => {
+  const [branch, office] = [nextBranch(), testApp.node('甲镇党委')]
+  const [memberId = ''] = await testApp.addMembers(branch, 1)
+  const key = { county, assessment_id: randomUUID(), path: office.path }
+  await testApp.inside(async (ctx) => {
+    await insertAnyRow(ctx, 'assessments.assessment', { county, id: key.assessment_id, path: office.path, state: 'CLOSED' })
+    await insertAnyRow(ctx, 'assessments.appraisal', { ...key, state: 'BEFORE' })
+    await insertAnyRow(ctx, 'assessments.secretary', { ...key, member_id: memberId })
+  })
+  await commitChange(branch, { kind: 'MOVE', newParentId: testApp.node('乙镇党委').id })
+  await settle()
+  expect(await testApp.inside((ctx) => ctx.query(sql`select from assessments.secretary where member_id = ${memberId}`))).toEqual([])
+})
+
 test('after a move, a secretary’s policy question goes to the new superior', async () => {
   const [branch, former, next] = [nextBranch(), await adminOf('甲镇党委'), await adminOf('乙镇党委')]
   const secretary = await secretaryOf(branch)
@@ -320,20 +351,23 @@ test('after a move, a secretary’s policy question goes to the new superior', a
   expect([await isAsked(former), await isAsked(next)]).toEqual([false, true])
 })
 
-test('a dissolution ends the branch’s co-building agreement', async () => {
+test.each([
+  ['agreement', 2, 'OVER'],
+  ['request', 1, 'WITHDRAWN'],
+])('a dissolution ends the branch’s co-building %s', async (_name, stepCount, state) => {
   const branch = nextBranch()
   const community = { entryId: testApp.node('甲镇党委').id, organisationId: testApp.node('甲镇党委').id, name: '甲镇党委' }
   const step = { on: today, byName: '白云芬', nodeId: branch.id, accountId: null }
   const rows = [
     { ...step, id: randomUUID(), step: 'open', side: 'unit', answers: { community, until: addDays(today, 300) } },
     { ...step, id: randomUUID(), step: 'agree', side: 'community', answers: {} },
-  ]
+  ].slice(0, stepCount)
   const { id } = await testApp.inside((ctx) =>
     createCaseWithHistory(ctx, testApp.app.services, { id: randomUUID(), organisation: branch, procedure: 'co-building', rows }),
   )
   await commitChange(branch, { kind: 'DISSOLVE' })
   await settle()
-  expect(await testApp.inside((ctx) => ctx.get(sql`select state from cases.case where id = ${id}`))).toEqual({ state: 'OVER' })
+  expect(await testApp.inside((ctx) => ctx.get(sql`select state from cases.case where id = ${id}`))).toEqual({ state })
 })
 
 test('a dissolution withdraws the branch’s own and inherited requests and its booked visit, as the preview says', async () => {

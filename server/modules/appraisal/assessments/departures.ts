@@ -1,12 +1,27 @@
 /** Takes departed members out of the expert register and of appraisals that are still to come. */
 import { isOnRoster } from '#modules/directory/members'
-import { type Context, type Scope, sql, type PersonReference, personReference } from '#platform'
+import { type Context, type Node, Scope, sql, type PersonReference, personReference } from '#platform'
 
 /** Maps member IDs to names, for the members in the scope who are still on a roster. */
 export async function findCurrentMemberNames(ctx: Context, ids: readonly string[], scope: Scope = ctx.scope): Promise<Map<string, string>> {
   const rows = await ctx.query(sql<{ id: string; name: string }>`
     select m.id, m.name from members.member m where m.id = any(${ids}::uuid[]) and ${isOnRoster} and ${scope.covers(sql`m.path`)}`)
   return new Map(rows.map(({ id, name }) => [id, name]))
+}
+
+/** The rows `c` that can still be removed from their appraisal `a`. */
+const pendingRows = [
+  [sql`assessments.secretary`, sql`a.state = 'BEFORE'`],
+  [sql`assessments.voter`, sql`(a.state = 'BEFORE' or (a.state = 'DURING' and c.box_id is null))`],
+]
+
+/** Removes the members of an organisation that has moved away from the appraising office. */
+export async function removeMovedMembers(ctx: Context, moved: Node): Promise<void> {
+  for (const [table, isPending] of pendingRows)
+    await ctx.query(sql`
+      delete from ${table} c using assessments.appraisal a, members.member m, organisations.organisation o
+      where a.county = c.county and a.assessment_id = c.assessment_id and ${isPending} and m.id = c.member_id and o.id = m.organisation_id
+        and ${new Scope(moved.path).covers(sql`o.path`)} and not starts_with(o.path, c.path)`)
 }
 
 /** A secretary who has reported at the meeting stays on record, and so does a voter who has taken a ballot. */
@@ -19,10 +34,7 @@ export const appraisedMemberReference: PersonReference = personReference({
     update registers.entry e set until_on = platform.today() - 1 from ${departures} d
     where e.register = 'experts' and e.latest and not e.gone and e.answers #>> '{member,memberId}' = d.member_id::text
       and coalesce(e.until_on >= platform.today(), true) and not exists (${ownRoster})`)
-    for (const [table, isPending] of [
-      [sql`assessments.secretary`, sql`a.state = 'BEFORE'`],
-      [sql`assessments.voter`, sql`(a.state = 'BEFORE' or (a.state = 'DURING' and c.box_id is null))`],
-    ])
+    for (const [table, isPending] of pendingRows)
       await ctx.query(sql`
       delete from ${table} c using ${departures} d, organisations.organisation o, assessments.appraisal a
       where c.member_id = d.member_id and o.id = d.organisation_id and a.county = c.county and a.assessment_id = c.assessment_id and ${isPending}

@@ -3,6 +3,7 @@ import { type Context, type NodeChange, nodeReference, notifyAll, type Reference
 import { type Assessment, isVoid } from '../read.ts'
 import { myAssessmentsPath } from './pool.ts'
 import { activeSeats, formatSessionTime, listOfficeAccounts, listUnitAccounts, queryUnitSessions } from './units.ts'
+import { removeMovedMembers } from '../departures.ts'
 
 async function notifyParticipants(ctx: Context, { from }: NodeChange): Promise<void> {
   const isUpcoming = sql`s.starts_at > ${ctx.now}::timestamptz - interval '1 day'`
@@ -31,10 +32,13 @@ async function notifyParticipants(ctx: Context, { from }: NodeChange): Promise<v
   }
 }
 
-export const sessionUnitReference: Reference = nodeReference({
-  on: ['moved', 'merged', 'dissolved'],
-  policy: 'end',
-  isLive: () => sql`t.state = 'WAITING'`,
-  what: { zh: '场尚未开始的考核', en: 'assessment sessions that have not begun' },
-  run: notifyParticipants,
-})
+export const sessionUnitReference: Reference = nodeReference(
+  {
+    on: ['moved', 'merged', 'dissolved'],
+    policy: 'end',
+    isLive: () => sql`t.state = 'WAITING'`,
+    what: { zh: '场尚未开始的考核', en: 'assessment sessions that have not begun' },
+    run: notifyParticipants,
+  },
+  { on: ['moved'], policy: 'end', run: (ctx, { from }) => removeMovedMembers(ctx, from) },
+)

@@ -8,12 +8,15 @@ import {
   sql,
   type Node,
   type LocalizedText,
+  Scope,
 } from '#platform'
 import { procedures } from '#procedures/definitions'
+import { findPlaces } from '#modules/directory/agencies'
 import { reassignToSuccessor, moveTurns } from './reassign.ts'
 import { recheckCasesAt, recheckCasesBelow } from './recheck.ts'
 import { findStepHooks } from './stepHooks.ts'
 import { withdrawnCodes } from './endedSides.ts'
+import { leaveFormerSuperiors } from './formerSuperiors.ts'
 
 /** A confidential case may be about the successor, so the superior takes it. */
 export const confidentialCodes = procedures.flatMap(({ code, sealed, confided }) =>
@@ -68,7 +71,10 @@ async function handOverOpenCases(ctx: Context, { from, into }: NodeChange): Prom
     select distinct county, case_id as id from cases.turn t where node_id = ${from.id} and ${isOpenExcept(staying)} order by 1, 2`)
   for (const key of cases) await handOverCase(ctx, key, from, into)
   // Under another parent, the pending approvals move too.
-  if (cases.length > 0 && from.parentId !== into.parentId) await recheckCasesBelow(ctx, into.path)
+  if (cases.length === 0 || from.parentId === into.parentId) return
+  for (const parent of await findPlaces(ctx, into.parentId === null ? [] : [into.parentId]))
+    await leaveFormerSuperiors(ctx, sql`owner.id = ${into.id}`, parent)
+  await recheckCasesBelow(ctx, into.path)
 }
 
 /** SQL: turn `t` is in an open case that waits for others, so that its office only follows it, and no superior has taken it over. */
@@ -115,6 +121,11 @@ export const officeReference: Reference = nodeReference(
       en: `The parent organisation will follow the ${count} open cases that others are handling${kinds.en}.`,
     }),
     run: (ctx, { from, into }) => moveTurns(ctx, from.id, into, isFollowing),
+  },
+  {
+    on: ['moved'],
+    policy: 'follow',
+    run: (ctx, { from, into }) => leaveFormerSuperiors(ctx, new Scope(from.path).covers(sql`owner.path`), into),
   },
   {
     on: ['closed'],

@@ -3,7 +3,7 @@ import { type Context, type Node, type RawBuilder, sql } from '#platform'
 
 /**
  * Gives an office's turns in some cases to another office, and tells that office of the pending ones. Idempotent.
- * @param isOfCases SQL condition on `county` and `case_id`
+ * @param isOfCases SQL condition on the turn
  */
 export async function moveTurns(
   ctx: Context,
