@@ -39,3 +39,8 @@ test('one user’s order of the agenda is kept with the other’s new title', ()
   const { fields } = merge(base, { ...base, agenda: [item('b'), item('a')] }, { ...base, agenda: [item('a', '新'), item('b')] })
   expect(fields['agenda']).toEqual([item('b'), item('a', '新')])
 })
+
+test('a malformed base gives a conflict', () => {
+  const { conflicts } = merge({ agenda: [null] }, { agenda: [item('a')] }, { agenda: [item('b')] })
+  expect(conflicts).toEqual([{ field: 'agenda', mine: [item('a')], theirs: [item('b')] }])
+})

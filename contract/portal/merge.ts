@@ -2,7 +2,8 @@
  * Three-way merge of concurrent edits. These pure functions run on both the phone and the server.
  *
  * Changes to different fields both apply. If both sides changed one field, the stored value stays and the other becomes a conflict for a
- * person to resolve; the lists of a record are merged row by row. Nothing is dropped silently. Attendance has its own precedence: being seen in the room wins.
+ * person to resolve; the lists of a record are merged row by row. Nothing is dropped silently. Attendance has its own precedence: being
+ * seen in the room wins.
  */
 import type { z } from 'zod'
 import type { AttendanceInput } from '../party-life/attendance.ts'
@@ -51,6 +52,9 @@ type Winner = 'mine' | 'theirs'
 const pick = <Value>([base, mine, theirs]: Versions<Value>, winner: Winner): Value =>
   same(mine, base) || (winner === 'theirs' && !same(theirs, base)) ? theirs : mine
 
+/** A command's base comes from a device, and is not validated. */
+const isList = (value: unknown): boolean => Array.isArray(value) && !value.includes(null)
+
 /** What a row of each list is about. Rows about the same thing are compared together, so that a vote that both have recorded counts once. */
 const rowSubjects: Readonly<Record<string, (row: Fields) => unknown>> = {
   agenda: (row) => row['id'],
@@ -62,7 +66,7 @@ const rowSubjects: Readonly<Record<string, (row: Fields) => unknown>> = {
 /** Merges a field that both sides have changed: a list row by row, and an agenda item field by field. Any other takes the winner's value. */
 export function mergeField(field: string, versions: Versions<unknown>, winner: Winner): unknown {
   const subjectOf = rowSubjects[field]
-  if (subjectOf === undefined || !versions.every((each) => Array.isArray(each))) return versions[winner === 'mine' ? 1 : 2]
+  if (subjectOf === undefined || !versions.every(isList)) return versions[winner === 'mine' ? 1 : 2]
   const lists = versions as Versions<Fields[]>
   const [base = [], mine = [], theirs = []] = lists.map((rows) => rows.map(subjectOf))
   const shared = (subjects: unknown[], others: unknown[]) => subjects.filter((subject) => others.includes(subject))

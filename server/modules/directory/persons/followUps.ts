@@ -38,7 +38,7 @@ export const handlerReference: Reference = nodeReference(
   {
     on: ['moved'],
     policy: 'follow',
-    // A former superior may have been the handler. A move is rare, and its path is no longer known here.
+    // Any former superior may have been the handler, so all follow-ups are refreshed.
     run: (ctx) => addJob(ctx, 'persons.refreshFollowUps', {}, { key: 'persons.refreshFollowUps' }),
   },
 )

@@ -1,8 +1,9 @@
 /** Persons: records of natural persons, whether they have an account or were served at a counter. */
 import { type Module, newPostHook } from '#platform'
 import { tables } from './tables.ts'
-import { applyDeathJob, checkNewPost, refreshFollowUpsJob } from './deaths.ts'
+import { applyDeathJob, refreshFollowUpsJob } from './deaths.ts'
 import { listFollowUpTasks } from './followUps.ts'
+import { checkNewPost } from './newPosts.ts'
 
 export {
   listOwnCaseCounties,
@@ -14,15 +15,8 @@ export {
   declareIdentityNumber,
   renameUnverifiedPerson,
 } from './person.ts'
-export {
-  checkNewPost,
-  describeDeceasedHolder,
-  listDeceasedIds,
-  memberIdsHook,
-  recordDeaths,
-  selectDeathIds,
-  withdrawDeaths,
-} from './deaths.ts'
+export { listDeceasedIds, memberIdsHook, recordDeaths, selectDeathIds, withdrawDeaths } from './deaths.ts'
+export { checkNewPost, describeDeceasedHolder } from './newPosts.ts'
 
 export const persons: Module = {
   name: 'persons',

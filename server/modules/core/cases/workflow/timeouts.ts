@@ -96,14 +96,9 @@ async function processTimeout(ctx: Context, services: Services, { county, id }: 
       sql`update cases.case set look_on = ${next === undefined ? null : addDays(next, 1)} where county = ${county} and id = ${id}`,
     )
   }
+  const overdueSides = waits.flatMap(({ side, day }) => (day !== '' && day < today ? side : []))
   if (findDueMachineStep(detail.defined, detail.life, today) !== undefined) await applyStep(ctx, services, detail, null)
-  else if (
-    await passOnEndedTurns(
-      ctx,
-      detail,
-      waits.flatMap(({ side, day }) => (day !== '' && day < today ? side : [])),
-    )
-  )
+  else if (await passOnEndedTurns(ctx, detail, overdueSides))
     await ctx.query(sql`update cases.case set look_on = ${addDays(today, 1)} where county = ${county} and id = ${id}`)
   else if ((await reassignTurns(ctx, detail)) || (due !== null && due.day >= today)) {
     await recomputeCaseDeadlines(ctx, detail)
