@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as announcements from '#contract/administration/announcements'
 import { returnReply } from '#contract/administration/formFollowUp'
 import * as forms from '#contract/administration/forms'
-import { getCase } from '#contract/core/cases'
+import { getCase, openMyCase } from '#contract/core/cases'
 import { previewChange, putChange } from '#contract/directory/organisations'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listNotifications } from '#contract/portal/notifications'
@@ -36,7 +36,7 @@ import { transactAsOwner } from '../archive/installation.ts'
 
 const county = '532530'
 const today = dayOf(new Date())
-const unusedNames = Array.from({ length: 51 }, (_, n) => `第${n}党支部`)
+const unusedNames = Array.from({ length: 54 }, (_, n) => `第${n}党支部`)
 let testApp: TestApp
 
 beforeAll(async () => {
@@ -324,6 +324,21 @@ test.each(['moves', 'is merged'])(
     await next.take(caseId, 'publish', { clean: true })
   },
 )
+
+test.each(['moves', 'is merged'])('when a branch %s, its only officer’s own wish leaves the former superior', async (change) => {
+  const [branch, former, next] = [nextBranch(), await adminOf('甲镇党委'), await adminOf('乙镇党委')]
+  await testApp.inside((ctx) => ctx.query(sql`update organisations.organisation set sector = 'RURAL' where id = ${branch.id}`))
+  const answers = { community: await nodeAnswer(testApp, branch.id), what: '想要一盏台灯', contact: '李老根', phone: '19900008801' }
+  const caseId = randomUUID()
+  await (await secretaryOf(branch)).person.call(openMyCase, { params: { caseId }, body: { procedure: 'wish', version: 1, answers } })
+  const statusFor = async ({ person, organisationId }: Desk) => (await person.ask(getCase, { params: { organisationId, caseId } })).status
+  expect(await statusFor(former)).toBe(200)
+  const moved = change === 'moves' ? branch : nextBranch()
+  await commitChange(moved, { kind: 'MOVE', newParentId: next.organisationId })
+  if (moved !== branch) await commitChange(branch, { kind: 'MERGE', into: moved.id })
+  await testApp.catchUp()
+  expect([await statusFor(former), await statusFor(next)]).toEqual([404, 200])
+})
 
 test('after a move, the former superior no longer expects the secretary’s report', async () => {
   const [branch, office] = [nextBranch(), testApp.node('甲镇党委')]

@@ -179,7 +179,7 @@ test('the phone shows a colleague’s changes to the minutes before the user sig
   await expect.poll(now).toMatchObject({ minutes: '定稿', agenda: [{ note: '月底前动工' }, { note: '每周两班' }] })
 })
 
-test('the phone shows the answers of a unit’s reply that was refused because a colleague answered first', async () => {
+test('the phone shows the answers of a unit’s reply and of its correction that were refused because a colleague was first', async () => {
   const secretary = await signInByName(site.app, '李阿普', 'BRANCH_SECRETARY')
   const fields = [{ key: 'need', label: '修缮需求', type: 'TEXT' as const, required: true }]
   const town = await signInByName(site.app, '周丽萍', 'COMMITTEE_ADMIN')
@@ -194,6 +194,17 @@ test('the phone shows the answers of a unit’s reply that was refused because a
   await phone.getByText('屋顶漏雨').waitFor()
   await saveScreenshot(phone, 'phone-refused-reply')
   expect(await phone.getByRole('link', { name: '查看已提交的记录' }).getAttribute('href')).toContain(first.id)
+
+  await deskOf(town, townId).take(first.id, 'return1', { reason: '请补充说明' })
+  await phone.goto(new URL(`/forms/replies/${first.id}`, phone.url()).href)
+  await phone.getByRole('button', { name: '修改后重新提交' }).click()
+  await phone.getByLabel('修缮需求').fill('更换门窗，检修屋顶')
+  const { body } = replyTo(form.id, { need: '更换门窗六扇' })
+  await secretary.call(putReply, { params: { replyId: first.id }, body: { ...body, revision: first.revision } })
+  await phone.getByRole('button', { name: '提交', exact: true }).click()
+  await phone.getByRole('alert').filter({ hasText: '您的以下修改未提交' }).waitFor({ timeout: 15_000 })
+  expect(await phone.locator('main').innerText()).toMatch(/检修屋顶[^]*已提交的内容[^]*六扇/)
+  await saveScreenshot(phone, 'phone-refused-correction')
 })
 
 test('in large-text mode a long conflict fits the phone, and its values use the full width', async () => {

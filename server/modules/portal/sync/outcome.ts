@@ -118,8 +118,8 @@ const mergedMessage = (fields: readonly string[]): LocalizedText => ({
 })
 
 const conflictMessage = (fields: readonly string[]): LocalizedText => ({
-  zh: `${formatFieldNames(fields).zh}存在修改冲突。平台记录暂不变更，您的修改已保留，待记录人核对。`,
-  en: `Conflicting changes to ${formatFieldNames(fields).en}. The saved version is unchanged, and yours is kept for the recorder to review.`,
+  zh: `${formatFieldNames(fields).zh}存在修改冲突。这部分暂不变更，您的修改已保留，待记录人核对。`,
+  en: `Conflicting changes to ${formatFieldNames(fields).en}. That part is unchanged, and yours is kept for the recorder to review.`,
 })
 
 /** Returns the attendance states that the author saw, from the command's `base`. */

@@ -23,7 +23,7 @@ export function ReplyPage({ replyId }: { replyId: string }): ReactElement {
   if (unsent?.state === 'queued') return <QueuedReply reply={unsent} />
   if (unsent?.revision === 0)
     return <Redirect to={fillPath({ id: unsent.formId, organisationId: unsent.organisationId ?? null })} replace />
-  return <ReceivedReply replyId={replyId} wasCorrectionRejected={unsent !== undefined} />
+  return <ReceivedReply replyId={replyId} rejected={unsent} />
 }
 
 function QueuedReply({ reply }: { reply: UnsentReply }): ReactElement {
@@ -42,10 +42,11 @@ function QueuedReply({ reply }: { reply: UnsentReply }): ReactElement {
   )
 }
 
-function ReceivedReply({ replyId, wasCorrectionRejected }: { replyId: string; wasCorrectionRejected: boolean }): ReactElement {
+/** @param rejected the user's correction that the server has refused */
+function ReceivedReply({ replyId, rejected }: { replyId: string; rejected: UnsentReply | undefined }): ReactElement {
   const t = useT()
   const request = useStoredOperation(getReply, { params: { replyId } })
-  const [isEditing, setEditing] = useState(wasCorrectionRejected)
+  const [isEditing, setEditing] = useState(rejected !== undefined)
   const stopEditing = (): void => setEditing(false)
   return (
     <Page title={request.data?.title ?? t('officeForms.reply')} back="/forms?view=sent">
@@ -53,6 +54,15 @@ function ReceivedReply({ replyId, wasCorrectionRejected }: { replyId: string; wa
         {(reply) => (
           <>
             <ReplyStatus reply={reply} />
+            {rejected?.version === reply.version && !reply.mayEdit && (
+              <>
+                <p className="card wait-edge" role="alert">
+                  {t('officeForms.correctionNotSent')}
+                </p>
+                <ReplyAnswers design={reply.design} answers={rejected.answers} replyId={replyId} />
+                <h2>{t('officeForms.storedReply')}</h2>
+              </>
+            )}
             {isEditing && <UpgradeNote reply={reply} />}
             {isEditing && reply.mayEdit ? (
               <ReplyForm target={toCorrectionTarget(reply)} draftName={replyId} onSent={stopEditing} onClose={stopEditing} />

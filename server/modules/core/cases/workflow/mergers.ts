@@ -71,10 +71,10 @@ async function handOverOpenCases(ctx: Context, { from, into }: NodeChange): Prom
     select distinct county, case_id as id from cases.turn t where node_id = ${from.id} and ${isOpenExcept(staying)} order by 1, 2`)
   for (const key of cases) await handOverCase(ctx, key, from, into)
   // Under another parent, the pending approvals move too.
-  if (cases.length === 0 || from.parentId === into.parentId) return
+  if (from.parentId === into.parentId) return
   for (const parent of await findPlaces(ctx, into.parentId === null ? [] : [into.parentId]))
-    await leaveFormerSuperiors(ctx, sql`owner.id = ${into.id}`, parent)
-  await recheckCasesBelow(ctx, into.path)
+    await leaveFormerSuperiors(ctx, sql`receiver.id in (${from.id}, ${into.id})`, sql`${into.path}::text`, parent)
+  if (cases.length > 0) await recheckCasesBelow(ctx, into.path)
 }
 
 /** SQL: turn `t` is in an open case that waits for others, so that its office only follows it, and no superior has taken it over. */
@@ -125,7 +125,7 @@ export const officeReference: Reference = nodeReference(
   {
     on: ['moved'],
     policy: 'follow',
-    run: (ctx, { from, into }) => leaveFormerSuperiors(ctx, new Scope(from.path).covers(sql`owner.path`), into),
+    run: (ctx, { from, into }) => leaveFormerSuperiors(ctx, new Scope(from.path).covers(sql`receiver.path`), sql`receiver.path`, into),
   },
   {
     on: ['closed'],
