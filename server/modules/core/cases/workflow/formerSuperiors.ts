@@ -21,7 +21,7 @@ const isSuperiorsTurn = sql<boolean>`k.procedure || ' ' || t.side = any(case whe
 
 /**
  * Gives the pending and the completed turns of former superiors to the new one. A later check finds the level that can decide.
- * @param isChanged SQL condition on the organisation `receiver`
+ * @param isChanged SQL condition on the case `k` and its organisation `receiver`
  * @param path SQL: where its work is now
  */
 export async function leaveFormerSuperiors(

@@ -72,8 +72,10 @@ async function handOverOpenCases(ctx: Context, { from, into }: NodeChange): Prom
   for (const key of cases) await handOverCase(ctx, key, from, into)
   // Under another parent, the pending approvals move too.
   if (from.parentId === into.parentId) return
+  // A case that stays with the merged branch, such as a transfer in its committee's name, also stays with that committee.
+  const isTakenOver = sql`receiver.id in (${from.id}, ${into.id}) and k.organisation_id is distinct from ${from.id}`
   for (const parent of await findPlaces(ctx, into.parentId === null ? [] : [into.parentId]))
-    await leaveFormerSuperiors(ctx, sql`receiver.id in (${from.id}, ${into.id})`, sql`${into.path}::text`, parent)
+    await leaveFormerSuperiors(ctx, isTakenOver, sql`${into.path}::text`, parent)
   if (cases.length > 0) await recheckCasesBelow(ctx, into.path)
 }
 
