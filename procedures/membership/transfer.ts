@@ -135,7 +135,7 @@ export const branchReassignmentSteps = {
     anytime: true,
   },
   unplace: {
-    words: say('接收支部已撤销', 'Receiving branch dissolved'),
+    words: say('接收支部已撤销或调整', 'Receiving branch dissolved or moved'),
     from: 'ACCEPTED',
     by: 'machine',
     to: 'PLACING',

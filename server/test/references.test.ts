@@ -36,7 +36,7 @@ import { transactAsOwner } from '../archive/installation.ts'
 
 const county = '532530'
 const today = dayOf(new Date())
-const unusedNames = Array.from({ length: 54 }, (_, n) => `第${n}党支部`)
+const unusedNames = Array.from({ length: 57 }, (_, n) => `第${n}党支部`)
 let testApp: TestApp
 
 beforeAll(async () => {
@@ -338,6 +338,38 @@ test.each(['moves', 'is merged'])('when a branch %s, its only officer’s own wi
   if (moved !== branch) await commitChange(branch, { kind: 'MERGE', into: moved.id })
   await testApp.catchUp()
   expect([await statusFor(former), await statusFor(next)]).toEqual([404, 200])
+})
+
+test('a wish that a merger brings to its applicant’s one-officer branch goes to the superior at once', async () => {
+  const [from, into, town] = [nextBranch(), nextBranch(), await adminOf('甲镇党委')]
+  await secretaryOf(from)
+  await testApp.inside((ctx) => ctx.query(sql`update organisations.organisation set sector = 'RURAL' where id = ${from.id}`))
+  const answers = { community: await nodeAnswer(testApp, from.id), what: '想要一盏台灯', contact: '李老根', phone: '19900008801' }
+  const caseId = randomUUID()
+  await (await secretaryOf(into)).person.call(openMyCase, { params: { caseId }, body: { procedure: 'wish', version: 1, answers } })
+  await merge(from, into)
+  await runQueuedJobs(testApp.app, 'staffing.recheck')
+  await town.take(caseId, 'publish', { what: answers.what, kind: 'GOODS' })
+  expect(await town.person.call(getCase, { params: { organisationId: town.organisationId, caseId } })).toMatchObject({ state: 'OPEN' })
+})
+
+test('a sole officer’s own request for dues relief waits for the superior', async () => {
+  const branch = nextBranch()
+  const [memberId = ''] = await testApp.addMembers(branch, 1)
+  await testApp.inside((ctx) => endPostsAt(ctx, branch.id))
+  await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李有根', memberId })
+  const answers = { member: { memberId, name: '李有根' } }
+  const rows = [{ id: randomUUID(), on: today, byName: '李有根', nodeId: branch.id, accountId: null, step: 'open', side: 'clerk', answers }]
+  const pending = await testApp.inside(async (ctx) => {
+    const { id } = await createCaseWithHistory(ctx, testApp.app.services, {
+      id: randomUUID(),
+      organisation: branch,
+      procedure: 'dues-relief',
+      rows,
+    })
+    return ctx.query(sql`select node_id from cases.turn where case_id = ${id} and done_on is null`)
+  })
+  expect(pending).toEqual([{ nodeId: testApp.node('甲镇党委').id }])
 })
 
 test('after a move, the former superior no longer expects the secretary’s report', async () => {

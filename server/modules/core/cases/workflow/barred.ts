@@ -18,7 +18,7 @@ import {
 import { agenciesAbove, findPlaces, type Office } from '#modules/directory/agencies'
 import { listAlternateApprovers } from '#modules/directory/organisations'
 import type { CaseDetail } from '../caseDetail.ts'
-import { excludedAccountIds, fileSubjectId } from './parties.ts'
+import { excludedAccountIds, fileSubjectId, findMemberOnSide } from './parties.ts'
 
 /** Returns the ids of all members named in any entry, including answers that were later replaced. */
 const allNamedMemberIds = ({ rows }: Pick<CaseDetail, 'rows'>): string[] =>
@@ -71,9 +71,15 @@ export function listBarredIds(detail: Pick<CaseDetail, 'defined' | 'rows' | 'app
   return [...new Set(first)].filter((id) => others.every((each) => each.includes(id)))
 }
 
-/** Like `listBarredIds`, with the people who have taken one of these joint steps for another side. */
+/** Lists the member whom the case is about, if one of these steps judges it. They could only reject it, so it must not wait for them. */
+function listJudgedMemberIds(detail: CaseDetail, steps: readonly string[]): string[] {
+  const member = findMemberOnSide(detail, 'member')
+  return member !== undefined && steps.some((step) => detail.defined.steps[step]?.judges === true) ? [member.memberId] : []
+}
+
+/** Like `listBarredIds`, with the judged member, and the people who have taken one of these joint steps for another side. */
 export const listBarredOnSide = (detail: CaseDetail, side: string, steps: readonly string[]): string[] => [
-  ...listBarredIds(detail, steps),
+  ...new Set([...listBarredIds(detail, steps), ...listJudgedMemberIds(detail, steps)]),
   ...listJointStepActors(detail.defined, detail.life, side, steps),
 ]
 

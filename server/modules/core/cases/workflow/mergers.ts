@@ -12,6 +12,7 @@ import {
 } from '#platform'
 import { procedures } from '#procedures/definitions'
 import { findPlaces } from '#modules/directory/agencies'
+import { requestStaffingCheck } from '#modules/core/staffing'
 import { reassignToSuccessor, moveTurns } from './reassign.ts'
 import { recheckCasesAt, recheckCasesBelow } from './recheck.ts'
 import { findStepHooks } from './stepHooks.ts'
@@ -70,6 +71,8 @@ async function handOverOpenCases(ctx: Context, { from, into }: NodeChange): Prom
   const cases = await ctx.query(sql<{ county: string; id: string }>`
     select distinct county, case_id as id from cases.turn t where node_id = ${from.id} and ${isOpenExcept(staying)} order by 1, 2`)
   for (const key of cases) await handOverCase(ctx, key, from, into)
+  // The successor's only officer may be barred from a case that it has taken over.
+  if (cases.length > 0) await requestStaffingCheck(ctx, into)
   // Under another parent, the pending approvals move too.
   if (from.parentId === into.parentId) return
   // A case that stays with the merged branch, such as a transfer in its committee's name, also stays with that committee.
