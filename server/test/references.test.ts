@@ -308,19 +308,24 @@ test.each(['moves', 'is merged into one under another committee'])(
   },
 )
 
+/** Moves the branch below `next`, or merges it into a branch there, and returns the status of `getCase` for both superiors. */
+async function readAfterChange(caseId: string, branch: Node, change: string, former: Desk, next: Desk): Promise<number[]> {
+  const statusFor = async ({ person, organisationId }: Desk) => (await person.ask(getCase, { params: { organisationId, caseId } })).status
+  expect(await statusFor(former)).toBe(200)
+  const moved = change === 'moves' ? branch : nextBranch()
+  await commitChange(moved, { kind: 'MOVE', newParentId: next.organisationId })
+  if (moved !== branch) await commitChange(branch, { kind: 'MERGE', into: moved.id })
+  await testApp.catchUp()
+  return [await statusFor(former), await statusFor(next)]
+}
+
 test.each(['moves', 'is merged'])(
   'when a branch %s, a case that went up for lack of a second officer leaves the former superior',
   async (change) => {
     const [branch, former, next] = [nextBranch(), await adminOf('甲镇党委'), await adminOf('乙镇党委')]
     const answers = { title: '党费收支', kind: 'PARTY', text: '慰问困难党员。', reach: 'EVERYBODY', until: '2199-01-01' }
     const caseId = await (await secretaryOf(branch)).open('disclosure', answers)
-    const statusFor = async ({ person, organisationId }: Desk) => (await person.ask(getCase, { params: { organisationId, caseId } })).status
-    expect(await statusFor(former)).toBe(200)
-    const moved = change === 'moves' ? branch : nextBranch()
-    await commitChange(moved, { kind: 'MOVE', newParentId: next.organisationId })
-    if (moved !== branch) await commitChange(branch, { kind: 'MERGE', into: moved.id })
-    await testApp.catchUp()
-    expect([await statusFor(former), await statusFor(next)]).toEqual([404, 200])
+    expect(await readAfterChange(caseId, branch, change, former, next)).toEqual([404, 200])
     await next.take(caseId, 'publish', { clean: true })
   },
 )
@@ -331,13 +336,7 @@ test.each(['moves', 'is merged'])('when a branch %s, its only officer’s own wi
   const answers = { community: await nodeAnswer(testApp, branch.id), what: '想要一盏台灯', contact: '李老根', phone: '19900008801' }
   const caseId = randomUUID()
   await (await secretaryOf(branch)).person.call(openMyCase, { params: { caseId }, body: { procedure: 'wish', version: 1, answers } })
-  const statusFor = async ({ person, organisationId }: Desk) => (await person.ask(getCase, { params: { organisationId, caseId } })).status
-  expect(await statusFor(former)).toBe(200)
-  const moved = change === 'moves' ? branch : nextBranch()
-  await commitChange(moved, { kind: 'MOVE', newParentId: next.organisationId })
-  if (moved !== branch) await commitChange(branch, { kind: 'MERGE', into: moved.id })
-  await testApp.catchUp()
-  expect([await statusFor(former), await statusFor(next)]).toEqual([404, 200])
+  expect(await readAfterChange(caseId, branch, change, former, next)).toEqual([404, 200])
 })
 
 test('a wish that a merger brings to its applicant’s one-officer branch goes to the superior at once', async () => {

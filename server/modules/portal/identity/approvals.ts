@@ -24,6 +24,7 @@ import {
   retractNotifications,
   notifyAll,
   withdrawApproval,
+  isPendingApprovalSql,
 } from '#platform'
 import { auditActionLabel } from './auditActions.ts'
 import { listSuperiors, withRescueHint } from './batches/approvers.ts'
@@ -122,7 +123,6 @@ const noApproverMessage = {
 
 const source = 'approval'
 const requestKey = (id: string): string => `platform.agreement.asked:${id}`
-const isPending = sql`state = 'ASKED' and good_until > platform.now()`
 
 type ApprovalKey = Pick<Approval, 'county' | 'id'>
 
@@ -130,7 +130,7 @@ type ApprovalKey = Pick<Approval, 'county' | 'id'>
 async function checkApprovers(ctx: Context, key: ApprovalKey) {
   const request = await ctx.find(sql<Approval>`
     select id, operation, needs, node_id, path, about, account_id, by_name, concerns
-    from platform.agreement where county = ${key.county} and id = ${key.id} and ${isPending}`)
+    from platform.agreement t where county = ${key.county} and id = ${key.id} and ${isPendingApprovalSql}`)
   if (request === undefined) {
     await clearVacancies(ctx, source, key.id)
     return undefined
@@ -169,7 +169,7 @@ async function requestDecision(ctx: Context, key: ApprovalKey): Promise<void> {
 export const approvalStaffing: StaffedWorkflow = {
   source,
   selectAffected: (changed) =>
-    sql`select county, id from platform.agreement where ${isPending} and starts_with(path, ${changed?.path ?? ''})`,
+    sql`select county, id from platform.agreement t where ${isPendingApprovalSql} and starts_with(path, ${changed?.path ?? ''})`,
   recheck: (ctx, _services, key) => requestDecision(ctx, key),
 }
 

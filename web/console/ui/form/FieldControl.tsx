@@ -16,7 +16,7 @@ export function FieldControl({ definition, value, onChange, ...aria }: Omit<Boun
   const text = formatFieldInput('text', value)
   const onText = ({ target }: ChangeEvent<{ value: string }>): void => onChange(target.value)
   const input = { ...aria, value: text, onChange: onText }
-  const parsed = useFieldText(type === 'number' || type === 'money' || type === 'account' ? type : 'text', value, onChange)
+  const parsed = useFieldText(type, value, onChange)
   switch (type) {
     case 'text':
       if (definition.lines === undefined)

@@ -34,7 +34,7 @@ export function FormField({ definition, onEnter, renderControl, ...field }: Form
   const textarea = (rows: number, maxLength: number): ReactElement =>
     labelled((aria) => <textarea {...aria} {...controlled} rows={rows} maxLength={maxLength} />)
   const parsed: ComponentProps<'input'> = {
-    ...useFieldText(type === 'number' || type === 'money' || type === 'account' ? type : 'text', value, onChange),
+    ...useFieldText(type, value, onChange),
     autoComplete: 'off',
     onKeyDown: ({ key }) => key === 'Enter' && onEnter?.(),
   }
