@@ -63,16 +63,33 @@ const rowSubjects: Readonly<Record<string, (row: Fields) => unknown>> = {
   speeches: (row) => [row['itemId'], row['memberId']].join(),
 }
 
+/** Checks whether the keys that both lists have are in a different order. */
+export function isReordered<Key>(one: readonly Key[], other: readonly Key[]): boolean {
+  const sharedKeys = (keys: readonly Key[], among: readonly Key[]) => keys.filter((key) => among.includes(key))
+  return !same(sharedKeys(one, other), sharedKeys(other, one))
+}
+
+/** Orders the rows of both sides, given by their keys. @param versions without a base, both sides count as having changed the order */
+export function mergeOrder<Key>(versions: readonly [Key[] | undefined, Key[], Key[]], winner: Winner): Key[] {
+  const [base, mine, theirs] = versions
+  const isChanged = (keys: Key[]) => base === undefined || isReordered(base, keys)
+  const [order, others] = isChanged(mine) && (winner === 'mine' || !isChanged(theirs)) ? [[...mine], theirs] : [[...theirs], mine]
+  // A row that only the other list has goes before the row that follows it there.
+  let next = order.length
+  for (const key of others.toReversed()) {
+    if (order.includes(key)) next = order.indexOf(key)
+    else order.splice(next, 0, key)
+  }
+  return order
+}
+
 /** Merges a field that both sides have changed: a list row by row, and an agenda item field by field. Any other takes the winner's value. */
 export function mergeField(field: string, versions: Versions<unknown>, winner: Winner): unknown {
   const subjectOf = rowSubjects[field]
   if (subjectOf === undefined || !versions.every(isList)) return versions[winner === 'mine' ? 1 : 2]
   const lists = versions as Versions<Fields[]>
-  const [base = [], mine = [], theirs = []] = lists.map((rows) => rows.map(subjectOf))
-  const shared = (subjects: unknown[], others: unknown[]) => subjects.filter((subject) => others.includes(subject))
-  const isReordered = (subjects: unknown[]) => !same(shared(subjects, base), shared(base, subjects))
-  const keepsMyOrder = isReordered(mine) && (winner === 'mine' || !isReordered(theirs))
-  return [...new Set(keepsMyOrder ? [...mine, ...theirs] : [...theirs, ...mine])].flatMap((subject) => {
+  const [base = [], mine = [], theirs = []] = lists.map((rows) => [...new Set(rows.map(subjectOf))])
+  return mergeOrder([base, mine, theirs], winner).flatMap((subject) => {
     const [old = [], my = [], their = []] = lists.map((rows) => rows.filter((row) => subjectOf(row) === subject))
     if (field !== 'agenda' || !old[0] || !my[0] || !their[0]) return pick([old, my, their], winner)
     return Object.fromEntries(Object.keys(my[0]).map((key) => [key, pick([old[0]?.[key], my[0]?.[key], their[0]?.[key]], winner)]))

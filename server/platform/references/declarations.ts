@@ -15,7 +15,7 @@ export interface NodeChange {
   into: Node
   /** The day on which the change took effect, or today for a move. Asia/Shanghai. */
   on: string
-  /** The data of the change's event; empty when the change is applied again. */
+  /** The data of the change's event; empty when the change is applied again. A move always has `oldPath`. */
   details: Readonly<Record<string, unknown>>
 }
 

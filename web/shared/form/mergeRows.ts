@@ -1,5 +1,5 @@
 /** Compares and merges, row by row, a list that is saved whole. */
-import { same } from '#contract/portal/merge'
+import { isReordered, mergeOrder } from '#contract/portal/merge'
 import { translate } from '../i18n.ts'
 import type { MergedField } from './EditConflict.tsx'
 import { type Edits, listTheirChanges, mergeEdits } from './mergeEdits.ts'
@@ -30,23 +30,11 @@ function keyEdits<Row>({ base, mine, theirs }: Edits<Row[]>, identities: Identit
   return { base: base && key(base), mine: key(mine), theirs: key(theirs) }
 }
 
-/** Checks whether the rows that both lists have are in a different order. */
-function isReordered(one: object | undefined, other: object): boolean {
-  const sharedKeys = (rows: object, among: object) => Object.keys(rows).filter((key) => key in among)
-  return one === undefined || !same(sharedKeys(one, other), sharedKeys(other, one))
-}
+const hasOtherOrder = (one: object | undefined, other: object): boolean =>
+  one === undefined || isReordered(Object.keys(one), Object.keys(other))
 
 function mergeRows<Row>(edits: Edits<KeyedRows<Row>>, winner: 'mine' | 'theirs'): Row[] {
-  const { base, mine, theirs } = edits
-  const keepsMyOrder = isReordered(base, mine) && (winner === 'mine' || !isReordered(base, theirs))
-  const order = Object.keys(keepsMyOrder ? mine : theirs)
-  const others = Object.keys(keepsMyOrder ? theirs : mine)
-  // A row that only the other list has goes before the row that follows it there.
-  let next = order.length
-  for (const key of others.toReversed()) {
-    if (order.includes(key)) next = order.indexOf(key)
-    else order.splice(next, 0, key)
-  }
+  const order = mergeOrder([edits.base && Object.keys(edits.base), Object.keys(edits.mine), Object.keys(edits.theirs)], winner)
   const merged = mergeEdits(edits, winner)
   return order.map((key) => merged[key]).filter((row) => row !== undefined)
 }
@@ -66,9 +54,9 @@ export function byRow<Row>(label: string, identities: Identities<Row>, format: (
         mine: isMineToo ? formatRow(mine[key]) : null,
         theirs: formatRow(theirs[key]),
       }))
-      if (!isReordered(base, theirs) || !isReordered(mine, theirs)) return rows
+      if (!hasOtherOrder(base, theirs) || !hasOtherOrder(mine, theirs)) return rows
       const name = `${label}\n${translate('formFields.conflict.order')}`
-      return [...rows, { key: 'order', name, mine: isReordered(base, mine) ? formatAll(mine) : null, theirs: formatAll(theirs) }]
+      return [...rows, { key: 'order', name, mine: hasOtherOrder(base, mine) ? formatAll(mine) : null, theirs: formatAll(theirs) }]
     },
   }
 }

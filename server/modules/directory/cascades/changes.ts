@@ -34,9 +34,9 @@ async function findEnding(ctx: Context, id: string): Promise<Omit<NodeChange, 'd
   return from && into && { kind: ending.kind, on: ending.on, from, into }
 }
 
-async function applyMoveRules(ctx: Context, from: Node): Promise<void> {
+async function applyMoveRules(ctx: Context, from: Node, oldPath: string): Promise<void> {
   const [into] = await findPlaces(ctx, from.parentId === null ? [] : [from.parentId])
-  if (into !== undefined) await applyChange(ctx, { kind: 'moved', from, into, on: dayOf(ctx.now), details: {} })
+  if (into !== undefined) await applyChange(ctx, { kind: 'moved', from, into, on: dayOf(ctx.now), details: { oldPath } })
 }
 
 async function applyEvent(ctx: Context, { type, nodeId, data }: Event): Promise<void> {
@@ -48,7 +48,7 @@ async function applyEvent(ctx: Context, { type, nodeId, data }: Event): Promise<
   const oldPath = type.endsWith('.moved') ? String(data['oldPath']) : null
   if (oldPath !== null) {
     await applyMove(ctx, oldPath, String(data['newPath']))
-    for (const node of await findPlaces(ctx, [nodeId])) await applyMoveRules(ctx, node)
+    for (const node of await findPlaces(ctx, [nodeId])) await applyMoveRules(ctx, node, oldPath)
   } else {
     const ending = await findEnding(ctx, nodeId)
     if (ending !== undefined) await applyChange(ctx, { ...ending, details: data })
@@ -88,7 +88,7 @@ async function applyAgain(ctx: Context, { id, nodeId, oldPath }: TableRow<'casca
   if (oldPath !== null) {
     for (const node of await findPlaces(ctx, [nodeId])) {
       await applyMove(ctx, oldPath, node.path)
-      await applyMoveRules(ctx, node)
+      await applyMoveRules(ctx, node, oldPath)
     }
     return
   }

@@ -1,5 +1,6 @@
 /** Turns the `ask` rules for a death into tasks. The rows are stored, because looking for them in each to-do list would be slow. */
 import { holds } from '#contract/roles'
+import { superiorPaths } from '#modules/directory/organisations'
 import {
   type Context,
   type Death,
@@ -38,8 +39,12 @@ export const handlerReference: Reference = nodeReference(
   {
     on: ['moved'],
     policy: 'follow',
-    // Any former superior may have been the handler, so all follow-ups are refreshed.
-    run: (ctx) => addJob(ctx, 'persons.refreshFollowUps', {}, { key: 'persons.refreshFollowUps' }),
+    // Any former superior may have been the handler.
+    async run(ctx, { details }) {
+      const superiors = await ctx.query(sql<{ id: string }>`
+        select id from organisations.organisation where path = any(${superiorPaths(String(details['oldPath']))}::text[])`)
+      for (const { id } of superiors) await refreshFollowUpsAt(ctx, id)
+    },
   },
 )
 

@@ -1,6 +1,6 @@
 /** A post stays when an agency records its holder's death, because only a security administrator can end or hand over every post. */
 import { isOffice, roleNames } from '#contract/roles'
-import { listDeceasedIds } from '#modules/directory/persons'
+import { describeDeceasedHolder, listDeceasedIds } from '#modules/directory/persons'
 import { type Context, type PersonReference, personReference, sql, validationError } from '#platform'
 import { requestStaffingCheck } from '#modules/core/staffing'
 import { findPlaces } from '#modules/directory/agencies'
@@ -37,16 +37,16 @@ export const postHolderReference: PersonReference = personReference(
   },
 )
 
-/**
- * @param memberId the grantee's member record, who may have had no account when they died
- * @throws DomainError INVALID if the grantee is on record as dead
- */
-export async function assertLiving(ctx: Context, accountId: string, memberId: string | null): Promise<void> {
-  if ((await listDeceasedIds(ctx, [accountId, memberId ?? accountId])).size === 0) return
-  throw validationError(
-    'INVALID',
-    'body.phone',
-    '该手机号的使用人已登记去世，不能授予岗位。登记有误的，请先更正。',
-    'The holder of this number is on record as deceased, and cannot get a role. If the record is wrong, correct it first.',
-  )
+interface Grantee {
+  accountId: string
+  /** The grantee's member record. They may have had no account when they died. */
+  subjectId: string | null
+  name: string
+}
+
+/** @throws DomainError INVALID if the grantee is on record as dead */
+export async function assertLiving(ctx: Context, { accountId, subjectId, name }: Grantee): Promise<void> {
+  if ((await listDeceasedIds(ctx, [accountId, subjectId ?? accountId])).size === 0) return
+  const { zh, en } = describeDeceasedHolder(name)
+  throw validationError('INVALID', 'body.phone', zh, en)
 }

@@ -148,7 +148,7 @@ export async function grantSinglePost(
   const before = existingPosts.find((post) => post.id === postId)
   if (before !== undefined && (before.accountId !== accountId || before.nodeId !== node.id || before.role !== role))
     throw new DomainError('ID_TAKEN')
-  if (before === undefined) await assertLiving(ctx, accountId, subjectId)
+  if (before === undefined) await assertLiving(ctx, grantee)
   const misplaced = findRoleNodeError(node, role)
   if (misplaced !== undefined) throw new DomainError('INVALID', { fields: roleField(misplaced) })
   assertSeparationOfDuties(

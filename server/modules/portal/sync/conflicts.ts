@@ -79,12 +79,18 @@ interface ConflictRow extends Omit<ConflictView, 'recordTitle' | 'fieldName'> {
 
 const columns = sql`id, organisation_id, gathering_id as "recordId", field, mine, theirs, by_name, device_at, received_at`
 
-/** Reads a conflict's record as it is now, because it may have changed again. Undefined for an attendance mark. */
-async function findCurrent(ctx: Context, perform: Services['perform'], row: ConflictRow) {
+type GatheringView = z.output<typeof Gathering>
+
+/**
+ * Reads a conflict's record as it is now, because it may have changed again. Undefined for an attendance mark.
+ * @param loaded the gatherings that were already read, by id
+ */
+async function findCurrent(ctx: Context, perform: Services['perform'], row: ConflictRow, loaded = new Map<string, GatheringView>()) {
   const document = documents[row.operation]
   if (document === undefined) return undefined
   const params = { organisationId: row.organisationId, [document.named]: row.recordId }
-  const gathering = (await perform(ctx, document.read, ctx.caller, { params })) as z.output<typeof Gathering>
+  const gathering = loaded.get(row.recordId) ?? ((await perform(ctx, document.read, ctx.caller, { params })) as GatheringView)
+  loaded.set(row.recordId, gathering)
   const content = document.content(gathering)
   const theirs = content[row.field]
   const mine = mergeField(row.field, [row.theirs, row.mine, theirs], 'mine')
@@ -101,9 +107,10 @@ export async function listConflicts(ctx: Context, perform: Services['perform'], 
     rows.map(({ recordId: gatheringId }) => ({ county: node.county, gatheringId })),
   )
   const items: ConflictView[] = []
+  const loaded = new Map<string, GatheringView>()
   for (const row of rows) {
     const { operation: _operation, ...conflict } = row
-    const current = await findCurrent(ctx, perform, row)
+    const current = await findCurrent(ctx, perform, row, loaded)
     items.push({
       ...conflict,
       ...(current && { mine: current.mine, theirs: current.theirs, version: current.version }),

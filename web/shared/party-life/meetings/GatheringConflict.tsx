@@ -1,7 +1,7 @@
 /** Shows what another user has saved meanwhile in a gathering's plan or record, and merges it as the server merges an offline edit. */
 import type { ReactElement } from 'react'
 import { gatheringModes, segmentKinds } from '#contract/party-life/meetings'
-import { type Fields, merge, same } from '#contract/portal/merge'
+import { isReordered, merge, same, type Fields } from '#contract/portal/merge'
 import { nameOfField, planned } from '#contract/portal/sync'
 import { type ConflictRow, ConflictTable } from '../../form/ConflictTable.tsx'
 import { translate } from '../../i18n.ts'
@@ -36,12 +36,14 @@ function listAgendaChanges(typed: Item[], stored: Item[], ifMine: Item[], ifThei
     const row = { key: id, name: `${label} ${n + 1}`, mine: same(mine, theirs) ? null : formatItem(own), theirs: formatItem(theirs) }
     return same(own, theirs) ? [] : [row]
   })
-  const orderOf = (items: Item[], among: Item[]) => items.flatMap(({ id }) => (among.some((item) => item.id === id) ? id : []))
-  const isReordered = (one: Item[], other: Item[]) => !same(orderOf(one, other), orderOf(other, one))
-  if (!isReordered(typed, ifTheirs)) return rows
+  const idsOf = (items: Item[]) => items.map(({ id }) => id)
+  if (!isReordered(idsOf(typed), idsOf(ifTheirs))) return rows
   const titlesOf = (items: Item[]) => items.map(({ title }) => title).join('\n')
   const name = `${label}\n${translate('formFields.conflict.order')}`
-  return [...rows, { key: 'order', name, mine: isReordered(ifMine, ifTheirs) ? titlesOf(typed) : null, theirs: titlesOf(stored) }]
+  return [
+    ...rows,
+    { key: 'order', name, mine: isReordered(idsOf(ifMine), idsOf(ifTheirs)) ? titlesOf(typed) : null, theirs: titlesOf(stored) },
+  ]
 }
 
 function Conflict<Values>({ bodies, values, describe, toLists, onResolve }: ConflictProps<Values>): ReactElement {

@@ -1,6 +1,6 @@
 /** Takes the steps marked `onSideEnd`, so that no office keeps a booking or a wish for a closed account or a dissolved organisation. */
 import { randomUUID } from 'node:crypto'
-import { addJob, type Context, type Job, nodeReference, type Reference, type Services, sql } from '#platform'
+import { addJob, nodeReference, sql, type Context, type Job, type LocalizedText, type Reference, type Services } from '#platform'
 import { isOffice, list, validateStep } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { dayOf } from '#rules'
@@ -11,6 +11,8 @@ import { applyStep } from './applyStep.ts'
 export const withdrawnCodes: string[] = procedures.flatMap(({ code, steps }) =>
   Object.values(steps).some(({ onSideEnd }) => onSideEnd === true) ? [code] : [],
 )
+
+export const nameProcedure = (code: string): LocalizedText | undefined => procedures.findLast((each) => each.code === code)?.words
 
 interface SideStep {
   step: string
@@ -48,7 +50,7 @@ export const ownerReference: Reference = nodeReference({
   on: ['dissolved'],
   policy: 'end',
   isLive: ({ county }) => sql`t.county = ${county} and ${isWithdrawnSql}`,
-  kinds: { value: sql`t.procedure`, name: (code) => procedures.findLast((each) => each.code === code)?.words },
+  kinds: { value: sql`t.procedure`, name: nameProcedure },
   describe: (count, kinds) => ({
     zh: `${count}件预约、申请或协议${kinds.zh}将自动终止。`,
     en: `Bookings, requests and agreements (${count}) will end${kinds.en}.`,

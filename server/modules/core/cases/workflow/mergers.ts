@@ -16,7 +16,7 @@ import { requestStaffingCheck } from '#modules/core/staffing'
 import { reassignToSuccessor, moveTurns } from './reassign.ts'
 import { recheckCasesAt, recheckCasesBelow } from './recheck.ts'
 import { findStepHooks } from './stepHooks.ts'
-import { withdrawnCodes } from './endedSides.ts'
+import { nameProcedure, withdrawnCodes } from './endedSides.ts'
 import { leaveFormerSuperiors } from './formerSuperiors.ts'
 
 /** A confidential case may be about the successor, so the superior takes it. */
@@ -24,13 +24,16 @@ export const confidentialCodes = procedures.flatMap(({ code, sealed, confided })
   sealed === true || confided !== undefined ? [code] : [],
 )
 
-const nameProcedure = (code: string): LocalizedText | undefined =>
-  confidentialCodes.includes(code) ? undefined : procedures.findLast((each) => each.code === code)?.words
+const nameUnlessConfidential = (code: string): LocalizedText | undefined =>
+  confidentialCodes.includes(code) ? undefined : nameProcedure(code)
 
 /** A preview counts the cases of the turns, and names their procedures. */
 const byCase = {
   countBy: 'case_id',
-  kinds: { value: sql<string>`(select procedure from cases.case k where (k.county, k.id) = (t.county, t.case_id))`, name: nameProcedure },
+  kinds: {
+    value: sql<string>`(select procedure from cases.case k where (k.county, k.id) = (t.county, t.case_id))`,
+    name: nameUnlessConfidential,
+  },
 } as const
 
 /** An election ends with its branch. */
