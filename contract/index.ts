@@ -30,6 +30,7 @@ import * as floating from './party-life/floating.ts'
 import * as files from './portal/files.ts'
 import * as georeport from './public-services/georeport.ts'
 import * as groups from './directory/groups.ts'
+import * as memberChanges from './directory/memberChanges.ts'
 import * as memberEdits from './directory/memberEdits.ts'
 import * as supervision from './party-life/supervision.ts'
 import * as hosts from './party-life/hosts.ts'
@@ -163,6 +164,7 @@ export const contracts: object[] = [
   members,
   groups,
   memberEdits,
+  memberChanges,
   admission,
   meetings,
   attendance,

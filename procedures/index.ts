@@ -81,6 +81,7 @@ export {
   type State,
   type Step,
   waysOf,
+  correctionStep,
 } from './engine/procedure.ts'
 export { type SearchKeys, buildSearchKeys, searchByKeys } from './engine/search.ts'
 export { convertCoordinates, toCgcs2000 } from './engine/coordinateSystems.ts'

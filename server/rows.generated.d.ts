@@ -82,6 +82,16 @@ declare module './platform/db/rows.ts' {
       keySealed: Buffer | null
       convertAfter: string | null
     }
+    'platform.consequence': {
+      id: string
+      causeId: string
+      kind: string
+      record: unknown
+      before: unknown
+      after: unknown
+      recordedAt: string
+      undoneOn: string | null
+    }
     'platform.daily_quota': {
       accountId: string
       kind: string
@@ -529,6 +539,9 @@ declare module './platform/db/rows.ts' {
       paper: string
       recordedAt: string
       place: number
+      caseId: string | null
+      replaced: unknown
+      enteredOn: string | null
     }
     'members.member': {
       county: string
@@ -585,6 +598,24 @@ declare module './platform/db/rows.ts' {
       allMembers: number
       fullMembers: number
       floating: number
+    }
+    'members.voided_change': {
+      county: string
+      id: string
+      memberId: string
+      organisationId: string
+      onDay: string
+      kind: string
+      gain: number
+      otherId: string | null
+      paper: string
+      recordedAt: string
+      place: number
+      correctionId: string
+      amendedTo: string | null
+      reason: string
+      byName: string
+      voidedAt: string
     }
     'exchange.held': {
       stamp: number
@@ -1966,6 +1997,7 @@ declare module './platform/db/rows.ts' {
       accountId: string
       byName: string
       contentHash: Buffer
+      countedOn: string | null
     }
     'dues.letter': {
       county: string

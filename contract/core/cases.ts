@@ -335,6 +335,8 @@ export const openCase = operation({
     number: CaseNumber.optional(),
     /** When the counter took the application. This is the official time of receipt. */
     deviceAt: Moment.optional(),
+    /** Refuses a date that contradicts the member's history. By default the case opens with a warning that names the day to be used. */
+    strictDates: z.boolean().optional(),
   }),
   /**
    * If `number` or `deviceAt` is set and the same application is already open, returns that case instead of a new one. The receipt then

@@ -107,6 +107,8 @@ export const Member = MemberRow.extend({
   fullMemberOn: Day.nullable(),
   /** The day the member joined the current branch (进入当前党支部日期); null if they no longer belong to one. */
   branchSince: Day.nullable(),
+  /** No such day was given, so `branchSince` is the day of the entry, or the opening day of the import. Absent otherwise. */
+  isBranchSinceAssumed: z.literal(true).optional(),
   work: z.string(),
   landline: z.string(),
   address: z.string(),
@@ -114,8 +116,8 @@ export const Member = MemberRow.extend({
   flowDestination: z.string(),
   rightsSuspendedUntil: Day.nullable(),
   identityMasked: z.string(),
-  /** Membership changes in this county, oldest first. */
-  changes: z.array(z.object({ on: Day, kind: z.enum(memberChanges), paper: z.string() })),
+  /** Membership changes in this county, oldest first. `enteredOn` is the day that was entered, if it was impossible and `on` was used. */
+  changes: z.array(z.object({ on: Day, kind: z.enum(memberChanges), paper: z.string(), enteredOn: Day.optional() })),
   /** Null for a person who is not a member. */
   signIn: z.enum(signIns).nullable(),
   /** A sex or birthday that contradicts the identity number, or joining as a minor. Absent when there are none. */
@@ -274,7 +276,7 @@ export const transferMember = operation({
     expect: { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] },
   },
   params: idParams('organisationId', 'memberId'),
-  /** `since`: the first day in the new branch. */
+  /** `since`: the first day in the new branch. Sending the member's last such transfer again with another day corrects that day. */
   body: z.strictObject({ branchId: Id, since: Day }),
   returns: Member,
   fails: ['NOT_FOUND', 'KIND_NOT_APPLICABLE', 'DATES_DISAGREE', 'ENDED', 'WRONG_STATE'],

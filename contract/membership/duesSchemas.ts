@@ -107,6 +107,8 @@ export const DuesPublication = YearTotals.extend({
   withheld: z.boolean(),
   organisationName: z.string(),
   year: z.int(),
+  /** 2 or more if it replaces a statement that was published after the year had ended. Absent otherwise. */
+  edition: z.int().optional(),
   on: Day,
   byName: z.string(),
 })

@@ -2,7 +2,18 @@
 import { findRule } from '#rules'
 import { createConditionChecker, formatConditionError } from './conditions.ts'
 import { isDerivedField } from './form.ts'
-import { isHandled, isOffice, list, partsOf, type Procedure, type Step, type TimeRule, waysOf, type Within } from './procedure.ts'
+import {
+  correctionStep,
+  isHandled,
+  isOffice,
+  list,
+  partsOf,
+  type Procedure,
+  type Step,
+  type TimeRule,
+  waysOf,
+  type Within,
+} from './procedure.ts'
 
 export interface LintFinding {
   level: 'error' | 'warning'
@@ -121,7 +132,7 @@ export function lintProcedure(procedure: Procedure): LintFinding[] {
 type ReportFinding = (level: LintFinding['level'], rule: string, at: string, says: string) => void
 
 function checkReferences(
-  { states, steps, sides, forms, opens, filed, watchedBy, clearedBy, grave, tells = [] }: Procedure,
+  { states, steps, sides, forms, opens, filed, watchedBy, clearedBy, correction, grave, tells = [] }: Procedure,
   report: ReportFinding,
 ): void {
   const exists = (table: object, name: string, at: string, what: string) => {
@@ -154,6 +165,8 @@ function checkReferences(
       else if (typeOf(key) === undefined) report('error', 'unknown-name', name, `no question “${key}”`)
   if (watchedBy !== undefined) exists(sides, watchedBy, 'watchedBy', 'side')
   if (clearedBy !== undefined) exists(steps, clearedBy, 'clearedBy', 'step')
+  if (correction !== undefined && 'voidedState' in correction) exists(states, correction.voidedState, 'correction', 'state')
+  if (Object.hasOwn(steps, correctionStep)) report('error', 'unknown-name', correctionStep, 'this step name is reserved')
   for (const [name, { followedBy = [] }] of Object.entries(states)) for (const side of followedBy) exists(sides, side, name, 'side')
   if (grave !== undefined && typeOf(grave.by) !== 'one of') report('error', 'unknown-name', 'grave', `no choice “${grave.by}”`)
   const checkCaseReference = (reference: string | undefined, at: string) => {

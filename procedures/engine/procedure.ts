@@ -357,6 +357,19 @@ export interface Step<C = Condition> {
   unless?: string
 }
 
+/**
+ * How a wrong entry in the member's ledger that this procedure has made is corrected.
+ * - `voidedState`: voiding the entry puts the case into this state.
+ * - `reopens`: voiding the entry returns the case to its state before the step.
+ * - `remedy`: the entry stands, and this is the procedure's own way. It is shown to the user.
+ *
+ * With the first two, the entry's day can be corrected. `dayField` is the answer that holds it.
+ */
+export type Correction = (({ voidedState: string } | { reopens: true }) & { dayField?: string }) | { remedy: LocalizedText }
+
+/** The step name of a timeline entry that corrects the one before it. No definition may use it. */
+export const correctionStep = 'entryCorrected'
+
 export interface Procedure<C = Condition> {
   code: string
   /**
@@ -439,6 +452,8 @@ export interface Procedure<C = Condition> {
   opens: { by: string | readonly string[]; form: string; state: string; words?: LocalizedText }
   /** Users with this permission at the organisation can read every case. By default, only the case's sides can. */
   readers?: Permission
+  /** Required if a step changes a member's status or branch. */
+  correction?: Correction
   /** The field by which case lists are divided, such as a year. Defaults to the year the case was opened. */
   filed?: string
   states: Readonly<Record<string, State>>

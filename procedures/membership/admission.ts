@@ -42,6 +42,12 @@ export const admission = procedure({
   sides: { branch: { may: 'take:case' }, committee: { may: 'decide:case', above: true }, machine: 'machine' },
   forms: admissionForms,
   opens: { by: 'branch', form: 'application', state: 'APPLIED', words: say('收到入党申请书', 'Application received') },
+  correction: {
+    remedy: say(
+      '该记录来自发展党员审批，不能在此撤销。入党、转正日期或党籍状态有误的，请凭审批材料在党员信息中更正。',
+      'This entry comes from an approved admission and cannot be voided here. Correct a wrong date or status in the member’s record.',
+    ),
+  },
   states: {
     APPLIED: { words: say('待派人谈话', 'Awaiting initial talk'), ...statutoryDeadline },
     TALKED: { words: say('入党申请人', 'Applicant'), untimed: true },

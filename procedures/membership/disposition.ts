@@ -70,6 +70,12 @@ export const disposition = procedure({
     },
   },
   opens: { by: 'branch', form: 'ask', state: 'HEARING' },
+  correction: {
+    remedy: say(
+      '组织处置决定不能按录入错误撤销。申诉期内的，由本人申诉；已过申诉期的，凭上级决定在党员信息中更正党籍状态。',
+      'A disposition is no entry error. The member can appeal in time. After that, correct the status in their record, citing the superior’s decision.',
+    ),
+  },
   states: {
     HEARING: { words: say('待本人说明', 'Awaiting member’s statement'), within: 'MEM-TIMES.answer', otherwise: 'silence' },
     LOOKING: { words: say('待党委预审', 'Awaiting preliminary review'), ...replyLimit },

@@ -92,6 +92,7 @@ export const standing = procedure({
     reason: { reason: { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } },
   },
   opens: { by: 'branch', form: 'ask', state: 'WRITTEN' },
+  correction: { voidedState: 'WITHDRAWN', dayField: 'on' },
   states: {
     WRITTEN: { words: say('已提交', 'Submitted'), otherwise: 'sort' },
     NOTED: { words: say('已登记', 'Recorded'), paper: say('党员状态变动登记表', 'Status change record'), record: true, end: 'done' },

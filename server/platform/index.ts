@@ -225,5 +225,16 @@ export {
   personReference,
   postHolder,
 } from './references/personDeclarations.ts'
+export {
+  type Consequence,
+  consequenceHook,
+  defineUndoableUpdate,
+  describeConsequences,
+  listConsequences,
+  markConsequencesUndone,
+  recordConsequence,
+  selectOfferedConsequences,
+  undoConsequences,
+} from './references/consequences.ts'
 export { applyDepartures, endRecordsOfDeceased, isAffectedByDeathSql, listPersonRules } from './references/personRunner.ts'
 export { assertUnchanged, assertVersion, versionOf } from './db/versions.ts'

@@ -404,7 +404,7 @@ describe('on data with a live row for every rule', () => {
           sql<{ personId: string }>`select person_id from platform.account where id = ${member.person.accountId}`,
         )
         const identityHash = testApp.app.services.secrets.lookup('identity', member.identity.identityNumber)
-        const death = { ids: [member.memberId, member.person.accountId, personId], identityHash, recordedOn: today }
+        const death = { id: member.memberId, ids: [member.memberId, member.person.accountId, personId], identityHash, recordedOn: today }
         const counts: Record<string, number> = {}
         // A rule without `isLive` looks into each row itself, as the one for certificates does.
         for (const target of listPersonRules(ctx, 'died').filter(({ rule }) => rule.isLive !== undefined)) {

@@ -227,5 +227,6 @@ export const platformTables: TableDefinition[] = [
     open: 'ids only; no response contains them',
     files: { unheld: { file_id: 'the hold itself' } },
   },
+  { table: 'platform.consequence', placement: 'local', open: 'ids, days and flags only; no response contains them' },
   { table: 'platform.backfill', placement: 'local', open: 'no persons' },
 ]

@@ -12,6 +12,8 @@ export interface Departures {
 }
 
 export interface Death {
+  /** The record that states the death. */
+  id: string
   /** The person's ids as a subject, as a person record and as an account. */
   ids: readonly string[]
   identityHash: Buffer

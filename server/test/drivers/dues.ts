@@ -63,6 +63,9 @@ export async function collectDues(
 export const addDuesEntry = (person: Person, { id }: OrganisationRef, body: BodyIn<typeof contract.putEntry>) =>
   person.call(contract.putEntry, { params: { organisationId: id, entryId: randomUUID() }, body })
 
+export const publishDues = (clerk: Person, { id }: OrganisationRef, year: number) =>
+  clerk.call(contract.publishYear, { params: { organisationId: id, year: String(year) }, body: {} })
+
 /** Remits the branch's balance and confirms its receipt as the committee. @returns the amount in 分 */
 export async function remitDues(clerk: Person, branch: OrganisationRef, admin: Person, committee: OrganisationRef): Promise<number> {
   const fen = (await fetchDuesLedger(clerk, branch)).money?.toRemit ?? 0

@@ -3,6 +3,7 @@ import { caseStepsHook } from '#modules/core/cases'
 import { calendarEntriesHook } from '#modules/portal/papers'
 import { lazySeed, type Module } from '#platform'
 import { roomKindsHook } from '#modules/core/rooms'
+import { departureHooks } from './departures.ts'
 import { assessmentAppealHooks } from './results/appeal.ts'
 import { memberNamesProjection } from './appraisal/memberNames.ts'
 import { appraisalRoutes } from './appraisal/routes.ts'
@@ -36,6 +37,7 @@ export const assessments: Module = {
   tasks: async (ctx) =>
     (await Promise.all([schemeTasks(ctx), panelTasks(ctx), sessionTasks(ctx), resultTasks(ctx), appraisalTasks(ctx)])).flat(),
   hooks: [
+    ...departureHooks,
     calendarEntriesHook.implement(calendarEntries),
     roomKindsHook.implement('session', sessionRoomKind),
     caseStepsHook.implement('assessment-appeal', assessmentAppealHooks),

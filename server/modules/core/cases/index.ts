@@ -1,7 +1,9 @@
 /** Cases (办件): runs applications and other workflows from the form to the decision. The procedures are defined as data in procedures/. */
 import { staffedWorkflowsHook } from '#modules/core/staffing'
+import { sourceCaseHook } from '#modules/directory/members'
 import { lazySeed, type Module } from '#platform'
 import type { Found } from '#procedures'
+import { endedCasesHooks, findSourceCase } from './workflow/corrections.ts'
 import { recomputeDeadlinesJob, watchCalendarJob } from './workflow/recomputeDeadlines.ts'
 import { triggeredStepJob, relatedCasesProjection } from './relatedCases.ts'
 import { minuteTimeoutsJob, dailyTimeoutsJob } from './workflow/timeouts.ts'
@@ -90,7 +92,8 @@ export {
 } from './caseDetail.ts'
 export { describeDeath } from './deathWarnings.ts'
 export { findClosureStep, withdrawCasesOnClosure } from './workflow/endedSides.ts'
-export { addJobsAfterDeath, isForDeceasedSql } from './workflow/deaths.ts'
+export { addJobsAfterDeath, isDeathWithdrawn, isForDeceasedSql } from './workflow/deaths.ts'
+export { applyStepForDeparture } from './workflow/corrections.ts'
 export { handOverCase } from './workflow/mergers.ts'
 export { listRemainingSteps } from './workflow/remainingSteps.ts'
 
@@ -103,6 +106,8 @@ export const cases: Module = {
   hooks: [
     staffedWorkflowsHook.implement(caseStaffing.source, caseStaffing),
     ...Object.entries(builtInChoiceProviders).map(([name, finder]) => choicesHook.implement(name as Found, finder)),
+    sourceCaseHook.implement(findSourceCase),
+    ...endedCasesHooks,
     caseStepsHook.implement('volunteer-hours', volunteerHoursHooks),
     caseStepsHook.implement('info-request', infoRequestHooks),
     caseStepsHook.implement('info-objection', infoObjectionHooks),

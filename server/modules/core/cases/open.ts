@@ -103,7 +103,7 @@ interface NewCase {
 export async function createCase(
   ctx: Context,
   services: Services,
-  { opening, ...newCase }: NewCase & { opening: Opening },
+  { opening, ...newCase }: NewCase & { opening: Opening & { strictDates?: boolean | undefined } },
 ): Promise<CaseDetail> {
   const defined = getRequestedProcedure(opening)
   const form = defined.forms[defined.opens.form] ?? {}
@@ -118,10 +118,11 @@ export async function createCase(
   await assertValidChoicesAndFiles(ctx, services, form, opening.answers, {}, organisation?.id)
   await assertOncePerYear(ctx, services, { ...newCase, defined, openedOn: today }, opening.answers)
   if (defined.once === 'at a time') await assertOneOpenAtATime(ctx, defined, organisation, opening.answers)
+  const { strictDates } = opening
   const hookAnswers = await findStepHooks(ctx, defined.code)?.opens?.(
     ctx,
     services,
-    { caseId: newCase.id, defined, organisation, areaCode: opening.areaCode, atOffice: at !== null, on: today },
+    { caseId: newCase.id, defined, organisation, areaCode: opening.areaCode, atOffice: at !== null, on: today, strictDates },
     pickVisibleAnswers(form, opening.answers),
   )
   const answers = withDerivedAnswers(form, opening.answers, today, hookAnswers)

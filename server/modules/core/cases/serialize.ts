@@ -7,6 +7,8 @@ import {
   type Answers,
   type CaseClock,
   calculateCaseClocks,
+  correctionStep,
+  isLocalizedText,
   isScheduledState,
   isOffice,
   isPerson,
@@ -51,6 +53,7 @@ export function maskAnswers({ defined }: Pick<CaseDetail, 'defined'>, answers: A
 
 const appliedLabel: LocalizedText = { zh: '申请', en: 'Applied' }
 const recordedLabel: LocalizedText = { zh: '提交', en: 'Submitted' }
+const correctedLabel: LocalizedText = { zh: '更正', en: 'Corrected' }
 const byReceipt: LocalizedText = { zh: '凭回执办理', en: 'via receipt' }
 const you: LocalizedText = { zh: '您', en: 'you' }
 const theApplicant: LocalizedText = { zh: '申请人', en: 'the applicant' }
@@ -159,7 +162,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
     const name = names.get(nodeId ?? '')
     const signed = isJoint && name !== undefined ? `${name} ${byName}` : (byName ?? '')
     if (byName !== null) return { zh: signed, en: signed }
-    if (defined.sides[side] === 'machine') return systemLabel
+    if (defined.sides[side] === 'machine' || side === '') return systemLabel
     if (defined.sides[side] === 'applicant' && defined.sealed === true) return applicantLabel
     if (defined.sides[side] === 'applicant' && name === undefined && accountId === null && detail.key !== undefined) return byReceipt
     if (defined.sides[side] === 'applicant')
@@ -234,17 +237,20 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
     entries: rows.slice(0, reader.entryCount).map((row, i) => {
       const [step, side] = [defined.steps[row.step], defined.sides[row.side]]
       const isAbove = detail.organisationId !== null && typeof side === 'object' && 'above' in side
+      const common = { id: row.id, step: row.step, by: by(row), on: row.on, at: row.at ?? ctx.now.toISOString() }
+      if (row.step === correctionStep) {
+        const { [correctionStep]: label, ...answers } = entryAnswers[i] ?? {}
+        // A corrected decision is issued again.
+        const paper = row.state === rows[i - 1]?.state ? defined.states[row.state]?.paper : undefined
+        return { ...common, words: isLocalizedText(label) ? label : correctedLabel, answers, form: null, paper: paper ?? null }
+      }
       return {
-        id: row.id,
-        step: row.step,
+        ...common,
         words:
           step?.words ??
           defined.opens.words ??
           (defined.sealed === true ? reportedLabel : defined.sides[row.side] === 'applicant' ? appliedLabel : recordedLabel),
-        by: by(row),
         ...(isAbove && { superior: offices.get(row.side)?.name }),
-        on: row.on,
-        at: row.at ?? ctx.now.toISOString(),
         answers: entryAnswers[i] ?? {},
         form: step === undefined ? defined.opens.form : (step.form ?? null),
         paper: (row.state === rows[i - 1]?.state ? step?.paper : defined.states[row.state]?.paper) ?? null,

@@ -3,7 +3,7 @@ import type { Module } from '#platform'
 import { revocationProjection } from './reissueAndRevoke.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
-import { holderReference, applyDeathJob } from './deaths.ts'
+import { cancelledCertificatesHook, holderReference, applyDeathJob } from './deaths.ts'
 
 export { findCertificate, currentCertificateState } from './certificate.ts'
 export { reissueEdition } from './reissueAndRevoke.ts'
@@ -14,6 +14,7 @@ export const certificates: Module = {
   tables,
   references: [{ table: 'cases.case', references: { applicant_id: holderReference } }],
   handlers: routes,
+  hooks: [cancelledCertificatesHook],
   jobs: (services) => [applyDeathJob(services)],
   projections: [revocationProjection],
 }

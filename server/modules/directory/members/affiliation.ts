@@ -82,3 +82,55 @@ export async function correctBranchSince(
     where c.county = ${county} and c.member_id = ${memberId} and c.organisation_id = ${organisationId} and c.kind = 'REGISTERED'
       and m.county = c.county and m.id = c.member_id and c.on_day >= ${lastDayInOtherBranch(county, memberId, organisationId)}`)
 }
+
+/** A member's time in one branch. */
+export interface Stay {
+  county: string
+  memberId: string
+  organisationId: string
+}
+
+const isInStay = ({ county, memberId, organisationId }: Stay) =>
+  sql`county = ${county} and member_id = ${memberId} and organisation_id = ${organisationId}`
+
+/** Starts a stay on a day that a user or a document gave. */
+export const startStay = (
+  ctx: Context,
+  { county, memberId, organisationId }: Stay,
+  day: string,
+  until: string | null = null,
+): Promise<unknown> =>
+  ctx.query(sql`
+    insert into members.affiliation (county, member_id, organisation_id, valid_from, valid_to, said)
+    values (${county}, ${memberId}, ${organisationId}, ${day}, ${until}, true)`)
+
+/** Ends a stay on `day`, and drops the changes of group after it. */
+export async function endStay(ctx: Context, stay: Stay, day: string): Promise<void> {
+  await ctx.query(sql`delete from members.affiliation where ${isInStay(stay)} and valid_from > ${day}`)
+  await ctx.query(sql`update members.affiliation set valid_to = ${day} where ${isInStay(stay)} and coalesce(valid_to > ${day}, true)`)
+}
+
+/** Deletes a stay that began on `day`. @param until where it has ended: its last rows end on this day */
+export const deleteStay = (ctx: Context, stay: Stay, day: string, until: string | null = null): Promise<unknown> =>
+  ctx.query(sql`
+    delete from members.affiliation where ${isInStay(stay)} and valid_from >= ${day} and (${until}::date is null or valid_to <= ${until})`)
+
+/** Moves the first day of the current stay from `oldDay` to `day`. */
+export const moveStayStart = (ctx: Context, stay: Stay, oldDay: string, day: string): Promise<unknown> =>
+  ctx.query(sql`
+    update members.affiliation set valid_from = case when valid_from = ${oldDay} then ${day}::date else greatest(valid_from, ${day}::date) end,
+      valid_to = case when valid_to is not null then greatest(valid_to, ${day}::date) end
+    where ${isInStay(stay)} and valid_from >= ${oldDay}`)
+
+/**
+ * Continues a stay that ended on `day`. Each of its groups lasts until the next one began.
+ * @param until the day on which the member's next stay in this branch began, if there is one
+ */
+export async function continueStay(ctx: Context, stay: Stay, day: string, until: string | null = null): Promise<void> {
+  const continued = await ctx.query(sql`
+    update members.affiliation a set valid_to = ended.next_from from (
+      select id, lead(valid_from, 1, ${until}::date) over (order by valid_from, valid_to) as next_from from members.affiliation
+      where ${isInStay(stay)} and valid_to >= ${day} and valid_to <= coalesce(${until}::date, 'infinity')) ended
+    where a.county = ${stay.county} and a.id = ended.id returning a.id`)
+  if (continued.length === 0) await startStay(ctx, stay, day, until)
+}

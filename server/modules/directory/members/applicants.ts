@@ -5,8 +5,9 @@ import { type Context, DomainError, type Node, type RawBuilder, type Services, s
 import { dayOf } from '#rules'
 import { setAffiliation } from './affiliation.ts'
 import { parseIdentityNumber, encryptPersonalNumbers } from './personalNumbers.ts'
-import { assertNoPendingDecision } from './transfer.ts'
-import { recordIdentityHit, saveMember } from './write.ts'
+import { assertNoPendingDecision } from './branchScope.ts'
+import { recordIdentityHit } from './uniqueIdentity.ts'
+import { saveMember } from './write.ts'
 
 interface Applicant {
   name: string

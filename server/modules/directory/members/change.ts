@@ -1,11 +1,12 @@
 /** Membership changes (党员变动): how a decision updates a member's record and the ledger behind the yearly statistics. */
-import type { memberChanges } from '#contract/directory/members'
+import { type memberChanges, standingItems } from '#contract/directory/members'
 import { findNode } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { keepUntilSuccessor, listLastApproverPosts } from './deceasedApprovers.ts'
 import { setAffiliation, correctBranchSince } from './affiliation.ts'
 import { checkDates } from './dates.ts'
+import { fitDay } from './departureDay.ts'
 import { type MemberLedgerEntry, recordMemberChange, recordStageEnd } from './ledger.ts'
 import { lockMemberStatus, type MemberStatus as OnFile } from './currentStatus.ts'
 import {
@@ -16,6 +17,7 @@ import {
   assertNoProtectedPost,
   syncMembershipPosts,
 } from './membership.ts'
+import { withEndedOfficesRecorded } from './offices.ts'
 import { recountBranch } from './tallies.ts'
 import { recordMemberDeath, withdrawMemberDeath } from './deaths.ts'
 
@@ -58,6 +60,8 @@ export interface Decision {
   on: string
   /** Title or number of the supporting document. */
   paper: string
+  /** The case that decided it. */
+  caseId?: string
   /** For full membership approved after its legal date: the member had no vote before this day. */
   approvedOn?: string
 }
@@ -85,7 +89,8 @@ async function branchOf(ctx: Context, { organisationId }: OnFile): Promise<Node>
   return branch
 }
 
-async function saveStatus(ctx: Context, { county, id: nodeId, path }: Node, memberId: string, m: OnFile): Promise<void> {
+/** Stores a status and recounts the branch. Writes no ledger entry. */
+export async function saveStatus(ctx: Context, { county, id: nodeId, path }: Node, memberId: string, m: OnFile): Promise<void> {
   await ctx.query(sql`
     update members.member set stage = ${m.stage}, membership = ${m.membership}, joined_on = ${m.joinedOn}, full_member_on = ${m.fullMemberOn},
       contact = ${m.contact}, lost_contact_since = ${m.lostContactSince}, mobility = ${m.mobility},
@@ -97,8 +102,8 @@ async function saveStatus(ctx: Context, { county, id: nodeId, path }: Node, memb
 }
 
 /**
- * Applies a status change to the record, affiliation, posts, counts and ledger. Every change of membership status must use it. A departure
- * dated before the member's arrival counts from the arrival day.
+ * Applies a status change to the record, affiliation, posts, counts and ledger. Every change of membership status must use it. If the
+ * day contradicts the member's history, the ledger keeps it beside the day that is used, and data quality reports the entry.
  * @param agree the approval check, run after all other checks pass
  * @throws DomainError DATES_DISAGREE, ASK_SUPERIOR
  */
@@ -106,7 +111,7 @@ export async function applyStatusChange(
   ctx: Context,
   services: Services,
   [before, after]: [OnFile, OnFile],
-  { kind, on, paper }: Pick<MemberLedgerEntry, 'kind' | 'on'> & { paper: string },
+  { kind, on, paper, caseId }: Pick<MemberLedgerEntry, 'kind' | 'on' | 'caseId'> & { paper: string },
   agree?: (person: MemberAccounts) => Promise<void>,
 ): Promise<void> {
   checkDates(after, dayOf(ctx.now))
@@ -119,7 +124,14 @@ export async function applyStatusChange(
   const keptPosts = kind === 'DIED' ? await listLastApproverPosts(ctx, services, person.posts) : []
   if (gain < 0) assertNoProtectedPost(ctx, branch, { ...person, posts: person.posts.filter((post) => !keptPosts.includes(post)) })
   await agree?.(person)
-  const day = gain === 0 ? on : await effectiveDay(ctx, county, memberId, on)
+  const stay = { county, memberId, organisationId: branch.id }
+  const {
+    on: day,
+    organisationId,
+    registration,
+  } = gain === 0
+    ? { on, organisationId: branch.id, registration: undefined }
+    : await fitDay(ctx, stay, { kind: gain < 0 ? 'end' : 'arrival', on, joinedOn: before.joinedOn })
   // The member's group may have been dissolved while they were off the roster.
   if (!hasActiveRecord(before))
     await ctx.query(sql`update members.member set group_id = null where county = ${county} and id = ${memberId}`)
@@ -128,9 +140,14 @@ export async function applyStatusChange(
   if (kind === 'ADMITTED') await backdateAffiliation(ctx, branch, memberId, day)
   else if (hasActiveRecord(after) !== hasActiveRecord(before))
     await setAffiliation(ctx, county, memberId, hasActiveRecord(after) ? { organisationId: branch.id, groupId: null } : null, day)
-  if (gain !== 0) await syncMembershipPosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
-  for (const post of keptPosts) await keepUntilSuccessor(ctx, services, post)
-  await recordMemberChange(ctx, { county, memberId, organisationId: branch.id, on: day, kind, gain, paper })
+  if (gain !== 0)
+    await withEndedOfficesRecorded(ctx, memberId, branch.path, async () => {
+      await syncMembershipPosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
+      for (const post of keptPosts) await keepUntilSuccessor(ctx, services, post)
+    })
+  const status = Object.fromEntries(standingItems.flatMap((item) => (before[item] === after[item] ? [] : [[item, before[item]]])))
+  const entry = { county, memberId, organisationId, on: day, kind, gain, paper, caseId }
+  await recordMemberChange(ctx, { ...entry, replaced: { status, registration }, enteredOn: day === on ? null : on })
   if (kind === 'DIED') await recordMemberDeath(ctx, county, memberId)
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }
@@ -139,13 +156,13 @@ export async function applyStatusChange(
  * A person may have only one active record.
  * @throws DomainError KIND_NOT_APPLICABLE if they have applied again and have a new record
  */
-async function assertNoSecondRecord(ctx: Context, county: string, memberId: string): Promise<void> {
+export async function assertNoSecondRecord(ctx: Context, county: string, memberId: string): Promise<void> {
   const old = await ctx.find(sql`select from members.member where county = ${county} and id = ${memberId} and former_sealed is not null`)
   if (old === undefined) return
   throw domainError(
     'KIND_NOT_APPLICABLE',
-    '该人员已重新申请入党。请先终止该申请，并在本条党员信息中补填身份证号，再办理恢复。',
-    'This person has reapplied. Terminate that application and re-enter the identity number in this record before restoring it.',
+    '该人员已重新申请入党，或本条登记已撤销。请先终止其新的申请或登记，并在本条党员信息中补填身份证号，再办理恢复。',
+    'This person has reapplied, or this registration was voided. End their newer record and re-enter the identity number in this one before restoring it.',
   )
 }
 
@@ -200,14 +217,6 @@ export async function suspendVotingRights(ctx: Context, county: string, memberId
   await saveStatus(ctx, await branchOf(ctx, member), memberId, member)
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }
-
-/** Returns the later of `on` and the day on which the member last joined or left a branch. */
-const effectiveDay = async (ctx: Context, county: string, memberId: string, on: string): Promise<string> =>
-  (
-    await ctx.get(sql<{ day: string }>`
-      select greatest(${on}::date, max(on_day)) as day from members.change
-      where county = ${county} and member_id = ${memberId} and (gain <> 0 or kind = 'MOVED_IN')`)
-  ).day
 
 /** Backdates the affiliation if the person was registered only after the meeting that admitted them. */
 async function backdateAffiliation(ctx: Context, { county, id }: Node, memberId: string, day: string): Promise<void> {

@@ -2,36 +2,24 @@
  * Corrects (更正) a wrongly entered status. It needs a reason, which is stored in the ledger, and approval by the superior, who sees the
  * old values.
  */
-import { contacts, memberships, mobilities, putStanding, stages, standingItems } from '#contract/directory/members'
+import { randomUUID } from 'node:crypto'
+import { putStanding, standingItems } from '#contract/directory/members'
 import type { BodyOf } from '#contract/operation'
-import { assertUnchanged, type Context, DomainError, type LocalizedText, type Node, type Services, validationError } from '#platform'
+import { assertUnchanged, type Context, DomainError, type Node, type Services, validationError } from '#platform'
 import { dayOf } from '#rules'
 import { applyStatusChange, memberCountDelta } from './change.ts'
+import { applyCorrection } from './corrections/apply.ts'
+import { planWrongDeath } from './corrections/plan.ts'
 import { lockMemberStatus, type MemberStatus, standingOf } from './currentStatus.ts'
-import { requireSuperiorApproval } from './membership.ts'
+import { checkDates } from './dates.ts'
+import { loadMemberAccounts, requireSuperiorApproval, type MemberAccounts } from './membership.ts'
+import { describeStatusChange } from './statusText.ts'
 
 type StatusField = (typeof standingItems)[number]
 type CorrectionInput = Pick<BodyOf<typeof putStanding>, StatusField> & { reason?: string | undefined; version?: number | undefined }
 
-const fieldLabels: Record<StatusField, [zh: string, en: string, values?: Readonly<Record<string, LocalizedText>>]> = {
-  stage: ['人员类别', 'stage', stages.words],
-  membership: ['党籍', 'membership', memberships.words],
-  joinedOn: ['入党日期', 'joined on'],
-  fullMemberOn: ['转正日期', 'full member since'],
-  contact: ['联系情况', 'contact', contacts.words],
-  lostContactSince: ['失去联系日期', 'out of contact since'],
-  mobility: ['流动情况', 'mobility', mobilities.words],
-}
-
-function describeCorrection(item: StatusField, before: MemberStatus, after: MemberStatus): LocalizedText {
-  const [zh, en, values] = fieldLabels[item]
-  const labelOf = ({ [item]: value }: MemberStatus): LocalizedText => values?.[value ?? ''] ?? { zh: value ?? '空', en: value ?? 'empty' }
-  const [was, is] = [labelOf(before), labelOf(after)]
-  return { zh: `${zh}由“${was.zh}”改为“${is.zh}”`, en: `${en} from “${was.en}” to “${is.en}”` }
-}
-
 /**
- * Corrects status fields. Does nothing if the values are unchanged.
+ * Corrects status fields. Does nothing if the values are unchanged. A person who is alive never died, so that entry is voided.
  * @throws DomainError NOT_FOUND, INVALID without a reason, DATES_DISAGREE, ASK_SUPERIOR, AGREEMENT_NEEDED
  */
 export async function correctMemberStatus(
@@ -49,8 +37,7 @@ export async function correctMemberStatus(
   await assertUnchanged(ctx, { key: `standing ${memberId}`, version, read: async () => standingOf(before) })
   const corrections = Object.fromEntries(differing.map((item) => [item, input[item]]))
   const after = { ...before, ...corrections }
-  const descriptions = differing.map((item) => describeCorrection(item, before, after))
-  const [zh, en] = [descriptions.map((one) => one.zh).join('，'), descriptions.map((one) => one.en).join(', ')]
+  const { zh, en } = describeStatusChange(before, after)
   const { reason = '' } = input
   if (reason === '')
     throw validationError(
@@ -65,14 +52,32 @@ export async function correctMemberStatus(
     zh: `更正录入错误，${zh}${ends.zh}。原因：${reason}`,
     en: `entry error corrected, ${en}${ends.en}. Reason: ${reason}`,
   }
-  const kind = gain === 0 ? 'CORRECTED' : gain > 0 ? 'CORRECTED_IN' : 'CORRECTED_OUT'
-  await applyStatusChange(ctx, services, [before, after], { kind, on: dayOf(ctx.now), paper: reason }, ({ accounts }) =>
+  const approve = ({ accounts }: MemberAccounts) =>
     requireSuperiorApproval(ctx, services, branch, before, {
       operation: putStanding,
       memberId,
       body: { ...corrections, reason, ...(version !== undefined && { version }) },
       what,
       accounts,
-    }),
-  )
+    })
+  const wrongDeath = before.stage === 'FORMER' && after.stage !== 'FORMER' ? await planWrongDeath(ctx, services, memberId) : undefined
+  if (wrongDeath === undefined) return applyCorrectedStatus(ctx, services, [before, after], reason, approve)
+  checkDates(after, dayOf(ctx.now))
+  await approve(await loadMemberAccounts(ctx, services, memberId))
+  await applyCorrection(ctx, services, wrongDeath, { correctionId: randomUUID(), reason })
+  const restored = { ...before, ...wrongDeath.status }
+  if (differing.some((item) => restored[item] !== after[item]))
+    await applyCorrectedStatus(ctx, services, [restored, { ...restored, ...corrections }], reason)
+}
+
+function applyCorrectedStatus(
+  ctx: Context,
+  services: Services,
+  statuses: [MemberStatus, MemberStatus],
+  reason: string,
+  approve?: (person: MemberAccounts) => Promise<void>,
+): Promise<void> {
+  const gain = memberCountDelta(...statuses)
+  const kind = gain === 0 ? 'CORRECTED' : gain > 0 ? 'CORRECTED_IN' : 'CORRECTED_OUT'
+  return applyStatusChange(ctx, services, statuses, { kind, on: dayOf(ctx.now), paper: reason }, approve)
 }

@@ -15,6 +15,9 @@ export interface MemberStatus
   abroadOn: string | null
 }
 
+/** The four status axes and their dates. */
+export type StatusValues = Pick<MemberStatus, (typeof standingItems)[number]>
+
 const lastChangeDay = (...kinds: string[]) => sql`(
   select max(c.on_day) from members.change c where c.county = m.county and c.member_id = m.id and c.kind = any(${kinds}::text[]))`
 
@@ -27,9 +30,29 @@ const columns = sql`m.id as "memberId", m.name, m.identity_masked, m.organisatio
 export const standingOf = (member: Record<(typeof standingItems)[number], string | null>): (string | null)[] =>
   standingItems.map((item) => member[item])
 
+/** Reads a member's status. Returns undefined if the caller may not see the member. */
+export const findMemberStatus = (ctx: Context, county: string, memberId: string): Promise<MemberStatus | undefined> =>
+  ctx.find(sql<MemberStatus>`select ${columns} from members.member m where m.county = ${county} and m.id = ${memberId}`)
+
 /** Locks and reads a member's status. Returns undefined if the caller may not see the member. */
 export const lockMemberStatus = (ctx: Context, county: string, memberId: string): Promise<MemberStatus | undefined> =>
   ctx.find(sql<MemberStatus>`select ${columns} from members.member m where m.county = ${county} and m.id = ${memberId} for update of m`)
+
+/** Where a member's record is kept. */
+export interface LocatedMember extends MemberStatus {
+  county: string
+  formerCounties: string[]
+  /** The last stage before admission that they have left. */
+  lastEarlierStage: MemberStatus['stage'] | null
+  /** True if only a stub is left, because they transferred out of the province. */
+  hasLeftProvince: boolean
+}
+
+/** Finds a member in scope in any county, or the stub of one who has left the province. */
+export const findLocatedMember = (ctx: Context, memberId: string): Promise<LocatedMember | undefined> =>
+  ctx.find(sql<LocatedMember>`
+    select ${columns}, m.county, m.former_counties, m.earlier_stages -> -1 ->> 'stage' as last_earlier_stage, m.left_on is not null as has_left_province
+    from (select * from members.member where id = ${memberId} union all select * from members.find_stub(${memberId})) m`)
 
 /** Lists the current and former members of these branches that the caller may see. Branch records can refer to any of them. */
 export const listCurrentAndFormerMembers = (

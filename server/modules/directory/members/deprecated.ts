@@ -2,7 +2,7 @@
 import { findNode } from '#modules/directory/organisations'
 import { type Context, legacyHookSetter } from '#platform'
 import { type RosterMember, rosterOf } from './roster.ts'
-import { transferGuardHook } from './transfer.ts'
+import { transferGuardHook } from './branchScope.ts'
 
 /** @deprecated Use `transferGuardHook` in `Module.hooks`. */
 export const provideUndecided = legacyHookSetter(transferGuardHook)
@@ -17,7 +17,7 @@ export { storeRosterCopy as keepRoster } from './zoneCopy.ts'
 /** @deprecated Use `correctBranchSince`. */
 export { correctBranchSince as isHereSince } from './affiliation.ts'
 /** @deprecated Use `assertNoPendingDecision`. */
-export { assertNoPendingDecision as mustBeFreeToGo } from './transfer.ts'
+export { assertNoPendingDecision as mustBeFreeToGo } from './branchScope.ts'
 /** @deprecated Use `registerApplicant`. */
 export { registerApplicant as enterApplicant } from './applicants.ts'
 /** @deprecated Use `recordMemberChange`. */
@@ -63,11 +63,11 @@ export { canEndSubordinatePost as endsBelow } from './membership.ts'
 /** @deprecated Use `updateOwnMemberPhone`. */
 export { updateOwnMemberPhone as keepOwnPhone } from './write.ts'
 /** @deprecated Use `assertIdentityNumberFree`. */
-export { assertIdentityNumberFree as refuseTaken } from './write.ts'
+export { assertIdentityNumberFree as refuseTaken } from './uniqueIdentity.ts'
 /** @deprecated Use `getIntroductionDetails`. */
 export { getIntroductionDetails as introduced } from './letter.ts'
 /** @deprecated Use `withBranchScope`. */
-export { withBranchScope as atBranch } from './transfer.ts'
+export { withBranchScope as atBranch } from './branchScope.ts'
 /** @deprecated Use `transferMembersToBranch`. */
 export { transferMembersToBranch as transfer } from './transfer.ts'
 /** @deprecated Use `SeededRandom` from `#rules`. */

@@ -2,6 +2,8 @@
 import { ineligibleHoldersHook, memberCountsHook, memberNamesHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import { memberIdsHook } from '#modules/directory/persons'
+import { undoConsequencesJob } from './corrections/apply.ts'
+import { endedSeatsHook } from './offices.ts'
 import { postReference } from './references.ts'
 import { seatNamesProjection } from './nameCopies.ts'
 import { namesOf } from './read.ts'
@@ -39,8 +41,11 @@ export { copyRosters, getFromRoster, storeRosterCopy, MemberCopy } from './zoneC
 export { correctIdentityNumber, listUnlistedMembers, recordArrivals, type UnlistedMember } from './bulk/update.ts'
 export { phoneChangeHook, type PhoneChangeHooks } from './phoneChanges.ts'
 export { listJoinDates } from './joinDates.ts'
-export { recordMemberChange } from './ledger.ts'
+export { listLedgerEntries, recordMemberChange, type StoredEntry as MemberLedgerEntry } from './ledger.ts'
+export { describeDayConflict, findDayConflict } from './departureDay.ts'
+export { registrationObstacleHook, type SourceCase, sourceCaseHook } from './corrections/plan.ts'
 export {
+  findMemberStatus,
   isOutOfContact,
   listCurrentAndFormerMembers,
   listOutOfContactMembers,
@@ -64,9 +69,11 @@ export { nameDots } from './list.ts'
 export { namesOf as memberNamesOf, ownCounties } from './read.ts'
 export { canEndSubordinatePost } from './membership.ts'
 export { isOnRoster, type RosterMember, rosterOf, talliesOf } from './roster.ts'
-export { holdsMembers, updateOwnMemberPhone, assertIdentityNumberFree, saveMember as writeMember } from './write.ts'
+export { holdsMembers, updateOwnMemberPhone, saveMember as writeMember } from './write.ts'
+export { assertIdentityNumberFree } from './uniqueIdentity.ts'
 export { getIntroductionDetails, listNewlyEntered, recordAsTransferredIn, transferIn } from './letter.ts'
-export { withBranchScope, assertNoPendingDecision, transferGuardHook, transferMembersToBranch, transferOut } from './transfer.ts'
+export { assertNoPendingDecision, transferGuardHook, withBranchScope } from './branchScope.ts'
+export { transferMembersToBranch, transferOut } from './transfer.ts'
 export { branchesOfMembers, memberColumns, memberDimensions } from './subject.ts'
 
 export const members: Module = {
@@ -80,7 +87,9 @@ export const members: Module = {
     memberNamesHook.implement(namesOf),
     memberIdsHook.implement(listMemberIdsByIdentity),
     ineligibleHoldersHook.implement(listIneligibleHolders),
+    endedSeatsHook,
   ],
+  jobs: (services) => [undoConsequencesJob(services)],
   measures,
   references: [{ table: 'platform.post', references: { node_id: postReference } }],
   projections: [missingSecretaryProjection, seatNamesProjection, departuresProjection],

@@ -37,12 +37,15 @@ export async function transferIn(
   branch: Node,
   person: IntroductionDetails & { identityNumber: string; phone: string | null },
   paper: string,
+  caseId: string | null = null,
 ): Promise<string> {
   const id = randomUUID()
   const status = { membership: 'NORMAL', contact: 'IN_CONTACT', mobility: 'RESIDENT' }
   const input = MemberInput.parse({ ...person, ...status, work: '', address: '', sharesPhone: true, branchSince: dayOf(ctx.now) })
   await saveMember(ctx, services, branch, id, input)
-  await ctx.query(sql`update members.change set kind = 'MOVED_IN', paper = ${paper} where county = ${branch.county} and member_id = ${id}`)
+  await ctx.query(
+    sql`update members.change set kind = 'MOVED_IN', paper = ${paper}, case_id = ${caseId} where county = ${branch.county} and member_id = ${id}`,
+  )
   await linkMatchingAccounts(ctx, services, [id])
   return id
 }

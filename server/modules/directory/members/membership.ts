@@ -1,7 +1,7 @@
 /** Membership predicates, record changes that need the superior's approval, and the posts tied to membership. Source: 党章 Art.4, 7, 9. */
 import { putMember } from '#contract/directory/members'
 import type { BodyOf, Operation } from '#contract/operation'
-import { apart, holds, ofMembership, type Role, roles } from '#contract/roles'
+import { apart, holds, ofMembership, roles, type Permission, type Role } from '#contract/roles'
 import { maskedNumberValues, smsContent } from '#contract/administration/smsTemplates'
 import {
   type Context,
@@ -139,6 +139,10 @@ export async function changeAccountPhone(
   })
 }
 
+/** The top administrator has no superior, so an approver (审批人) may also decide on their record. @param posts those of the member */
+export const getApproverPermission = (posts: readonly Post[]): Permission =>
+  posts.some(({ role, node }) => node.parentId === null && holds(role, 'change:organisation')) ? 'agree:record' : 'change:organisation'
+
 interface ProposedChange {
   operation: Operation
   memberId: string
@@ -155,12 +159,10 @@ export async function requireSuperiorApproval(
   before: Pick<RecordedIdentity, 'name' | 'identityMasked'>,
   { operation, memberId, body, what, accounts }: ProposedChange,
 ): Promise<void> {
-  // The top administrator has no superior, so an approver (审批人) may also decide on their record.
   const posts = (await Promise.all(accounts.map((accountId) => services.identity.posts(ctx, accountId)))).flat()
-  const isTopAdministrator = posts.some(({ role, node }) => node.parentId === null && holds(role, 'change:organisation'))
   await requireApproval(ctx, services, {
     operation,
-    needs: isTopAdministrator ? 'agree:record' : 'change:organisation',
+    needs: getApproverPermission(posts),
     node: { id, path, county },
     about: {
       zh: `${name}的${before.name}（${before.identityMasked}）：${what.zh}。请对照批准文件。`,

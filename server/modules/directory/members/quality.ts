@@ -1,5 +1,6 @@
 /** Data quality rules for member records. They find what validation must let through, because it is rare but possible. */
 import { type QualityRule, type RawBuilder, sql } from '#platform'
+import { ledgerRules } from './corrections/quality.ts'
 import { isOnRoster } from './roster.ts'
 
 /** Builds a rule from a condition on member `m`, who is on a roster now. */
@@ -52,8 +53,8 @@ export const qualityRules: readonly QualityRule[] = [
       kind: 'DUPLICATE',
       label: { zh: '本县有姓名和出生日期相同的党员', en: 'Same name and birthday as another member in the county' },
       remedy: {
-        zh: '请核对身份证号。重复登记的，更正减少其中一条；确为两人的，选择“核实无误”。',
-        en: 'Check the identity number. Remove a double entry, or confirm that they are two people.',
+        zh: '请核对身份证号。重复登记的，撤销其中一条的“登记入册”；确为两人的，选择“核实无误”。',
+        en: 'Check the identity number. Void the registration of a double entry, or confirm that they are two people.',
       },
     },
     hasTwin,
@@ -77,4 +78,5 @@ export const qualityRules: readonly QualityRule[] = [
     },
     sql`m.born_on <= platform.today() - interval '101 years'`,
   ),
+  ...ledgerRules,
 ]

@@ -1,5 +1,6 @@
 /** What happens to members and posts when their branch is merged, split or dissolved. */
 import { type Context, endPostsAt, movePostsAt, type NodeChange, nodeReference, notifyAll, type Reference, sql } from '#platform'
+import { restructuringPapers } from './ledger.ts'
 import { transferMembersToBranch } from './transfer.ts'
 
 /** A dissolution is refused while the branch has members. */
@@ -8,13 +9,13 @@ export const branchReference: Reference = nodeReference(
     on: ['merged'],
     policy: 'follow',
     isLive: ({ county }) => sql`t.county = ${county} and t.membership = 'NORMAL' and t.stage <> 'FORMER'`,
-    run: (ctx, { from, into, on }) => transferMembersToBranch(ctx, from, into, null, { on, paper: '党组织合并' }),
+    run: (ctx, { from, into, on }) => transferMembersToBranch(ctx, from, into, null, { on, paper: restructuringPapers.merged }),
   },
   {
     on: ['split'],
     policy: 'follow',
     run: (ctx, { from, into, on, details }) =>
-      transferMembersToBranch(ctx, from, into, details['memberIds'] as string[], { on, paper: '党组织拆分' }),
+      transferMembersToBranch(ctx, from, into, details['memberIds'] as string[], { on, paper: restructuringPapers.split }),
   },
 )
 

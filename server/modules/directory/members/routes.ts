@@ -1,9 +1,12 @@
 import { listGroups, putGroup } from '#contract/directory/groups'
+import { correctMemberChange, listMemberChanges, previewMemberCorrection } from '#contract/directory/memberChanges'
 import { applyMemberEdits, previewMemberEdits } from '#contract/directory/memberEdits'
 import * as contract from '#contract/directory/members'
 import { rateLimit, handle, type RouteHandler, handleAuditedRead, type Services } from '#platform'
 import { applyEdits, previewEdits } from './bulk/edit.ts'
 import { correctMemberStatus } from './correct.ts'
+import { listChanges } from './corrections/list.ts'
+import { correctChange, previewCorrection } from './corrections/request.ts'
 import * as groups from './groups.ts'
 import { queryMembers } from './list.ts'
 import { phoneChangeHook } from './phoneChanges.ts'
@@ -13,6 +16,8 @@ import { saveMember } from './write.ts'
 
 /** Hourly limit per account, applied separately to revealed numbers and exact searches. */
 const revealsPerHour = 60
+
+const countMembers = ({ items }: { items: readonly { memberId: string }[] }): number => new Set(items.map(({ memberId }) => memberId)).size
 
 export function routes(services: Services): RouteHandler[] {
   const { secrets } = services
@@ -39,6 +44,9 @@ export function routes(services: Services): RouteHandler[] {
     handle(contract.transferMember, async (ctx, { node, params, body }) =>
       getMemberDetail(ctx, services, await transferOne(ctx, services, node, params.memberId, body), params.memberId),
     ),
+    handleAuditedRead(listMemberChanges, services, (ctx, { node, query }) => listChanges(ctx, node, query), countMembers),
+    handle(previewMemberCorrection, (ctx, { node, params, query }) => previewCorrection(ctx, services, node, params.changeId, query.on)),
+    handle(correctMemberChange, (ctx, { node, params, body }) => correctChange(ctx, services, node, params, body)),
     handle(contract.revealIdentity, async (ctx, { node, params }) => {
       const { identity, phone } = await readNumbers(ctx, node, params.memberId, contract.revealIdentity.id)
       return { identityNumber: secrets.open(identity), phone: decryptPhone(phone) }

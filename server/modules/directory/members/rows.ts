@@ -5,10 +5,14 @@ import { nameOf, selectSeatTitles } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
 import { dayOf } from '#rules'
 import { lastDayInOtherBranch } from './affiliation.ts'
+import { isAssumedRegistrationSql } from './ledger.ts'
 import { listMonthOnly, type MonthOnly } from './monthOnly.ts'
 import { countsInVote } from './rights.ts'
 
-export type MemberDbRow = Omit<z.output<typeof Member>, 'counts' | 'monthOnlyDates'> & { monthOnly: MonthOnly }
+export type MemberDbRow = Omit<z.output<typeof Member>, 'counts' | 'monthOnlyDates' | 'isBranchSinceAssumed'> & {
+  monthOnly: MonthOnly
+  isBranchSinceAssumed: boolean | null
+}
 export type MemberListDbRow = Omit<z.output<typeof MemberRow>, 'counts' | 'monthOnlyDates'> &
   Pick<MemberDbRow, 'rightsSuspendedUntil' | 'monthOnly'>
 
@@ -19,8 +23,10 @@ export const rowColumns = sql`m.id, m.county, m.organisation_id, m.group_id, m.n
 /** `signIn` detects a number shared with another member only if row-level security lets the reader see that member. */
 export const allColumns = sql`${rowColumns}, m.ethnicity, m.born_on, m.education, m.full_member_on, m.work, m.landline,
   m.address, m.lost_contact_since, m.flow_destination, m.identity_masked, m.version,
-  (select coalesce(jsonb_agg(jsonb_build_object('on', c.on_day, 'kind', c.kind, 'paper', c.paper) order by c.on_day, c.place), '[]') from members.change c
-    where c.county = m.county and c.member_id = m.id) as changes,
+  (select coalesce(jsonb_agg(jsonb_strip_nulls(jsonb_build_object('on', c.on_day, 'kind', c.kind, 'paper', c.paper, 'enteredOn', c.entered_on))
+    order by c.on_day, c.place), '[]') from members.change c where c.county = m.county and c.member_id = m.id) as changes,
+  (select bool_and(${isAssumedRegistrationSql} and c.on_day <> m.joined_on) from members.change c
+    where c.county = m.county and c.member_id = m.id and (c.kind = 'REGISTERED' or starts_with(c.kind, 'MOVED'))) as "isBranchSinceAssumed",
   case when exists (select from platform.account a where a.subject_id = m.id and a.closed_at is null) then 'OPEN'
     when m.stage not in ('FULL', 'PROBATIONARY') or m.membership <> 'NORMAL' then null when m.phone_hash is null then 'NO_NUMBER'
     when exists (select from platform.account a where a.phone_hash = m.phone_hash and (exists (select from members.member o where o.id = a.subject_id)
@@ -36,8 +42,9 @@ function withPrecision<Row extends MemberListDbRow>({ monthOnly, ...row }: Row) 
 }
 
 /** Adds whether the member counts in a vote today. */
-export const serializeMember = (ctx: Context, row: MemberDbRow): z.output<typeof Member> => ({
+export const serializeMember = (ctx: Context, { isBranchSinceAssumed, ...row }: MemberDbRow): z.output<typeof Member> => ({
   ...withPrecision(row),
+  ...(isBranchSinceAssumed === true && row.branchSince !== null && { isBranchSinceAssumed }),
   counts: countsInVote(row, dayOf(ctx.now)),
 })
 

@@ -39,6 +39,12 @@ export const tables: TableDefinition[] = [
     values: { kind: memberChanges },
     references: { organisation_id: nodeHistory, other_id: nodeHistory, member_id: personHandledBy('written by the departure itself') },
   },
+  {
+    table: 'members.voided_change',
+    placement: 'distributed',
+    by: 'county',
+    references: { organisation_id: nodeHistory, other_id: nodeHistory, member_id: personHistory },
+  },
   { table: 'members.rest', placement: 'distributed', by: 'county', references: { member_id: personHistory } },
   {
     table: 'members.tally',

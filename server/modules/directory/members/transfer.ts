@@ -5,11 +5,9 @@
 import { randomUUID } from 'node:crypto'
 import type { transferMember } from '#contract/directory/members'
 import type { BodyOf } from '#contract/operation'
-import type { Role } from '#contract/roles'
-import { directlyBelow, endSeats, findNode } from '#modules/directory/organisations'
+import { endSeats, findNode } from '#modules/directory/organisations'
 import {
   type Context,
-  defineSingleHook,
   DomainError,
   endPosts,
   listPostHolders,
@@ -22,12 +20,16 @@ import {
   validationError,
 } from '#platform'
 import { formatDayWithYear, dayOf } from '#rules'
-import { recordMemberChange } from './ledger.ts'
+import { endStay, lastDayInOtherBranch } from './affiliation.ts'
+import { assertNoPendingDecision, withBranchScope, type Branch } from './branchScope.ts'
+import { amendRepeatedTransfer } from './corrections/request.ts'
+import { findDayConflict, fitDay } from './departureDay.ts'
+import { isWholesale, listLedgerEntries, recordMemberChange, type AssumedRegistration } from './ledger.ts'
 import { loadMemberAccounts, assertNoProtectedPost } from './membership.ts'
+import { endBranchOffices, withEndedOfficesRecorded } from './offices.ts'
 import { recountBranch } from './tallies.ts'
 import { holdsMembers, noDirectMembersError } from './write.ts'
 
-type Branch = Pick<Node, 'id' | 'path' | 'county' | 'name'>
 interface DepartingMember {
   id: string
   name: string
@@ -37,40 +39,28 @@ interface DepartingMember {
   /** False for a suspended or former member. Only their record moves. */
   isInFile: boolean
   on: string
+  groupId: string | null
 }
 
-/** Elected branch offices, which end when the holder leaves. */
-const branchOfficeRoles: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'GROUP_LEADER']
-
 interface TransferOptions {
-  /** The first day in the new branch, Asia/Shanghai. For a member who joined the old branch after that day, their arrival day is used. */
+  /**
+   * The first day in the new branch, Asia/Shanghai. For a member who joined the old branch after that day, their arrival day is used, and
+   * the ledger keeps both.
+   */
   on: string
   /** Title or number of the supporting document. */
   paper?: string
+  /** The case that decided it. */
+  caseId?: string
   /** The member moves to where they live or work, and so stops being a floating member. */
   settles?: true
 }
 
-/**
- * Runs `work` with the row-level security scope of a branch that may be outside the caller's scope. A transfer involves two branches, and
- * the caller belongs to only one side. The caller must already be authorised, for example by a case step.
- */
-export function withBranchScope<T>(ctx: Context, branch: Branch, work: (branchCtx: Context) => Promise<T>): Promise<T> {
-  const { post } = ctx.caller
-  if (post === null || ctx.scope.contains(branch.path)) return work(ctx)
-  return ctx.as({ ...ctx.caller, post: { ...post, node: { ...post.node, ...branch } } }, work)
-}
-
-/** Checks for pending decisions about a member. Injected by a higher-level module. */
-export const transferGuardHook =
-  defineSingleHook<(ctx: Context, county: string, memberId: string) => Promise<void>>('members.transferGuard')
-
-/**
- * Checks that no pending decision blocks one member's transfer. Mergers and splits skip this check.
- * @throws DomainError WRONG_STATE
- */
-export const assertNoPendingDecision = (ctx: Context, from: Branch, memberId: string): Promise<void> =>
-  withBranchScope(ctx, from, async (branchCtx) => branchCtx.hooks.find(transferGuardHook)?.(branchCtx, from.county, memberId))
+/** SQL: the day on which member `m` last joined their branch or its roster. A change of group does not count. */
+const earliestTransferDaySql = sql`greatest(
+  (select min(a.valid_from) from members.affiliation a where a.county = m.county and a.member_id = m.id and a.organisation_id = m.organisation_id
+    and a.valid_from >= ${lastDayInOtherBranch(sql`m.county`, sql`m.id`, sql`m.organisation_id`)}),
+  (select max(c.on_day) from members.change c where c.county = m.county and c.member_id = m.id and (c.gain <> 0 or c.kind = 'MOVED_IN')))`
 
 /**
  * Ends the members' affiliations, offices and seats in a branch, and moves their records.
@@ -84,42 +74,49 @@ async function leaveBranch(
   move: TransferOptions,
 ): Promise<DepartingMember[]> {
   const { county } = from
-  const { on: day, paper = '', settles = false } = move
+  const { on: day, paper = '', caseId, settles = false } = move
   const chosen = memberIds === null ? sql`` : sql`and m.id = any(${memberIds}::uuid[])`
-  const locked = await ctx.query(sql<{ id: string }>`
-    select id from members.member m where m.county = ${county} and m.organisation_id = ${from.id} ${chosen} order by id for update`)
+  const locked = await ctx.query(sql<{ id: string; joinedOn: string | null }>`
+    select id, joined_on from members.member m where m.county = ${county} and m.organisation_id = ${from.id} ${chosen} order by id for update`)
   const ids = locked.map(({ id }) => id)
   if (ids.length === 0) return []
-  const matchesMember = sql`county = m.county and member_id = m.id`
+  const isEntered = !isWholesale(move)
+  const registrations = new Map<string, AssumedRegistration | undefined>()
+  for (const { id: memberId, joinedOn } of isEntered ? locked : []) {
+    const { registration } = await fitDay(ctx, { county, memberId, organisationId: from.id }, { kind: 'move', on: day, joinedOn })
+    registrations.set(memberId, registration)
+  }
   const people = await ctx.query(sql<DepartingMember>`
-    select m.id, m.name, (m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL')::int as gain,
+    select m.id, m.name, m.group_id, (m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL')::int as gain,
       (select a.id from platform.account a where a.subject_id = m.id and a.closed_at is null limit 1) as "accountId",
-      exists (select from members.affiliation where ${matchesMember} and valid_to is null) as "isInFile",
-      greatest(${day}::date, (select max(valid_from) from members.affiliation where ${matchesMember}),
-        (select max(on_day) from members.change where ${matchesMember} and gain <> 0)) as "on"
+      exists (select from members.affiliation where county = m.county and member_id = m.id and valid_to is null) as "isInFile",
+      greatest(${day}::date, ${earliestTransferDaySql}) as "on"
     from members.member m where m.county = ${county} and m.id = any(${ids}::uuid[]) order by m.pinyin, m.id`)
-  await ctx.query(sql`
-    update members.affiliation a set valid_to = p.day from ${daysOf(people)} where a.county = ${county} and a.member_id = p.id and a.valid_to is null`)
-  for (const { id: memberId, on, gain } of people.filter(({ isInFile }) => isInFile))
+  for (const { id: memberId, on, gain, groupId } of people.filter(({ isInFile }) => isInFile)) {
+    const stay = { county, memberId, organisationId: from.id }
+    await endStay(ctx, stay, on)
     await recordMemberChange(ctx, {
-      county,
-      memberId,
-      organisationId: from.id,
+      ...stay,
       on,
       kind: 'MOVED_OUT',
       gain: -gain,
       otherId: to?.id ?? null,
       paper,
+      caseId,
+      replaced: { groupId, registration: registrations.get(memberId) },
+      enteredOn: isEntered && on !== day ? day : null,
     })
+  }
   await ctx.query(
     sql`select members.rehome(${county}, ${ids}::uuid[], ${to?.county ?? null}, ${to?.id ?? null}, ${to?.path ?? null}, ${day})`,
   )
-  if (memberIds !== null) {
-    // A group leader's post is at the group, not at the branch.
-    const groups = await ctx.query(sql<{ id: string }>`select o.id from (${directlyBelow([from.id])}) o where o.kind = 'GROUP'`)
-    for (const nodeId of [from.id, ...groups.map(({ id }) => id)]) await endPosts(ctx, ids, { roles: branchOfficeRoles, nodeId })
+  const endOffices = async () => {
+    if (memberIds !== null) await endBranchOffices(ctx, from.id, ids)
+    await endSeats(ctx, ids, from.path, to?.path ?? null, day)
+    if (to === null) await endPosts(ctx, ids)
   }
-  await endSeats(ctx, ids, from.path, to?.path ?? null, day)
+  const [memberId = ''] = ids
+  await (isEntered && ids.length === 1 ? withEndedOfficesRecorded(ctx, memberId, from.path, endOffices) : endOffices())
   await recountBranch(ctx, county, from.id, from.path)
   const at = to ?? from
   for (const { id: subjectId, on } of people) {
@@ -160,6 +157,7 @@ export async function transferMembersToBranch(
       gain,
       otherId: from.id,
       paper: move.paper ?? '',
+      caseId: move.caseId,
     })
   await withBranchScope(ctx, to, (branchCtx) => recountBranch(branchCtx, county, to.id, to.path))
   if (people.length === 0) return 0
@@ -187,7 +185,6 @@ export async function transferOut(
   assertNoProtectedPost(ctx, from, await loadMemberAccounts(ctx, services, memberId))
   const people = await withBranchScope(ctx, from, (branchCtx) => leaveBranch(branchCtx, from, null, [memberId], move))
   if (people.length === 0) return false
-  await endPosts(ctx, [memberId])
   await notifyTransfer(ctx, from, { name }, people, move.on)
   await ctx.query(sql`update platform.account set subject_id = null where subject_id = ${memberId}`)
   return true
@@ -246,7 +243,7 @@ async function notifyTransfer(
 }
 
 /**
- * Transfers one member, for a caller above both branches. Idempotent.
+ * Transfers one member, for a caller above both branches. Idempotent; sent again with another day, it corrects the day.
  * @returns the member's new branch
  * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE, DATES_DISAGREE, WRONG_STATE
  */
@@ -259,17 +256,22 @@ export async function transferOne(
 ): Promise<Node> {
   const to = await findNode(ctx, branchId)
   if (to === undefined || !ctx.scope.contains(to.path)) throw new DomainError('NOT_FOUND')
-  const member = await ctx.get(sql<{ organisationId: string; came: string | null }>`
-    select m.organisation_id, (select a.valid_from from members.affiliation a
-      where a.county = m.county and a.member_id = m.id and a.valid_to is null) as came
+  const member = await ctx.get(sql<{ organisationId: string; joinedOn: string | null; came: string | null }>`
+    select m.organisation_id, m.joined_on,
+      (select ${earliestTransferDaySql} from members.affiliation o where o.county = m.county and o.member_id = m.id and o.valid_to is null) as came
     from members.member m where m.id = ${memberId} and ${ctx.scope.covers(sql`m.path`)} for update`)
-  if (member.organisationId === to.id) return to
+  if (member.organisationId === to.id) {
+    await amendRepeatedTransfer(ctx, services, to, memberId, since)
+    return to
+  }
   const from = await findNode(ctx, member.organisationId)
   if (from === undefined || !from.path.startsWith(node.path)) throw new DomainError('NOT_FOUND')
   if (!holdsMembers(to.kind)) throw noDirectMembersError(to.name)
   if (to.ended) throw new DomainError('ENDED')
   if (since > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.since', '日期不能晚于今天', 'the date cannot be in the future')
-  if (member.came !== null && since < member.came)
+  const entries = await listLedgerEntries(ctx, [from.county], memberId)
+  const isPossible = entries.some(({ isAssumed }) => isAssumed) && !findDayConflict(entries, { kind: 'move', on: since, ...member })
+  if (member.came !== null && since < member.came && !isPossible)
     throw validationError(
       'DATES_DISAGREE',
       'body.since',

@@ -67,6 +67,7 @@ export {
   type CommitteeSeat,
   seatsOf,
   setSeats,
+  restoreSeat,
   type CommitteeTerm,
   termYears,
 } from './terms.ts'

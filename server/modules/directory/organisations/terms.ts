@@ -64,6 +64,23 @@ export async function endSeats(ctx: Context, memberIds: readonly string[], from:
   }
 }
 
+/** Gives back a seat that ended by mistake. Does nothing after a new term has begun, or if another member has become secretary since. */
+export async function restoreSeat(ctx: Context, organisationId: string, seq: number, seat: CommitteeSeat): Promise<void> {
+  const today = dayOf(ctx.now)
+  const term = await ctx.find(sql<Node & CommitteeTerm>`
+    select o.id, o.path, o.county, t.seq, t.seats from organisations.organisation o, lateral (${termOn(sql`o.id`, today)}) t
+    where o.id = ${organisationId} and o.dissolved_on is null`)
+  if (term?.seq !== seq) return
+  const isTaken = (other: CommitteeSeat) => other.role === seat.role && (seat.role === '书记' || other.memberId === seat.memberId)
+  if (term.seats.some((other) => isTaken(other) && (other.until ?? today) >= today)) return
+  const at = term.seats.findIndex(({ memberId, role, from }) => memberId === seat.memberId && role === seat.role && from === seat.from)
+  const seats = at < 0 ? [...term.seats, seat] : term.seats.with(at, seat)
+  await ctx.query(
+    sql`update organisations.term set seats = ${JSON.stringify(seats)}::jsonb where organisation_id = ${organisationId} and seq = ${seq}`,
+  )
+  emitOrganisationEvent(ctx, 'termSet', term, { effectiveOn: seat.from })
+}
+
 /** Copies members' current names to their seats in the latest term of their branch and of the organisations above it. */
 export async function renameSeats(ctx: Context, members: readonly Record<'id' | 'path' | 'name', string>[]): Promise<void> {
   const paths = [...new Set(members.flatMap(({ path }) => [...superiorPaths(path), path]))]

@@ -59,7 +59,9 @@ export async function listDeceasedIds(ctx: Context, ids: readonly string[]): Pro
  * @returns `hasNewIds`: some of the ids were not stored before
  */
 async function lockDeath(ctx: Context, id: string): Promise<(Death & { hasNewIds: boolean }) | undefined> {
-  const death = await ctx.find(sql<Omit<Death, 'ids'>>`select identity_hash, recorded_on from persons.death where id = ${id} for update`)
+  const death = await ctx.find(
+    sql<Omit<Death, 'ids'>>`select id, identity_hash, recorded_on from persons.death where id = ${id} for update`,
+  )
   if (death === undefined) return undefined
   const memberIds = (await ctx.hooks.find(memberIdsHook)?.(ctx, death.identityHash)) ?? []
   const found = await ctx.query(sql<{ id: string; isNew: boolean }>`

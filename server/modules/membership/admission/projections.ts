@@ -1,6 +1,6 @@
 /** Updates admissions after events in other modules: a meeting is confirmed, the candidate transfers or dies, or the branch is merged. */
 import { randomUUID } from 'node:crypto'
-import { applyAutomaticStep, createCaseWithHistory, readCaseDetail, type CaseDetail } from '#modules/core/cases'
+import { applyAutomaticStep, applyStepForDeparture, createCaseWithHistory, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
 import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
@@ -68,9 +68,10 @@ export const reconcileAdmissionJob = (services: Services): Job => ({
     if ((await selectAdmissions(ctx, sql`county = ${county} and id = ${id}`)).length === 0) return
     const detail = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
     if (detail.closedOn !== null) return
-    const file = await findCandidateRecord(ctx, candidateOf(detail).memberId)
-    if (file === undefined) return applyAutomaticStep(ctx, services, detail, 'moveOn')
-    if (hasDiverged(detail, file, dayOf(ctx.now))) return applyAutomaticStep(ctx, services, detail, 'end')
+    const { memberId: causeId } = candidateOf(detail)
+    const file = await findCandidateRecord(ctx, causeId)
+    if (file === undefined) return applyStepForDeparture(ctx, services, detail, { step: 'moveOn', causeId })
+    if (hasDiverged(detail, file, dayOf(ctx.now))) return applyStepForDeparture(ctx, services, detail, { step: 'end', causeId })
     if (file.organisationId !== detail.organisationId) return transferAdmission(ctx, services, detail, file.organisationId)
     const { decided } = await getVoteOutcome(ctx, detail)
     if (decided !== undefined) await applyAutomaticStep(ctx, services, detail, decided.step)

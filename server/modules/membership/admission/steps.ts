@@ -273,6 +273,7 @@ async function applyStep(ctx: Context, services: Services, detail: CaseDetail, {
       on,
       ...(kind === 'MADE_FULL' && { approvedOn: textAnswer(life.answers, 'settledOn') }),
       paper: `发展党员审批意见 ${number}`,
+      caseId: detail.id,
     })
   if (step === 'file') await setStage(ctx, county, memberId, 'ACTIVIST', textAnswer(life.answers, 'activistOn'))
   if (step === 'confirm') await setStage(ctx, county, memberId, 'DEVELOPMENT_TARGET', textAnswer(life.answers, 'targetOn'))

@@ -178,7 +178,7 @@ export async function paidUntil(ctx: Context, county: string, memberId: string):
   return account?.paidUntil ?? (first === undefined ? null : monthAfter(first.month, -1))
 }
 
-/** Records 党费交至 of a member who has arrived at this branch. `id` is the transfer case, and `day` is any day of the last paid month. */
+/** Records 党费交至 of a member who has arrived at this branch. `id` identifies the arrival, and `day` is any day of the last paid month. */
 export const recordLetterDues = (
   ctx: Context,
   branch: Node,

@@ -64,7 +64,7 @@ export async function writeReceipt(entry: Entry) {
 }
 
 export async function writePublication({ organisationName, year, on, byName, opening, kinds, central, closing, ...rest }: Publication) {
-  const title = `${year}年党费收缴、使用情况`
+  const title = `${year}年党费收缴、使用情况${rest.edition === undefined ? '' : `（第${rest.edition}版）`}`
   const pdf = new PdfDocument(await fonts(), { title, foot: `${organisationName}　${title}`, at: new Date(on) })
   pdf.title(organisationName, title)
   pdf.paragraph(`现将${year}年1月1日至${formatDay(on < `${year}-12-31` ? on : `${year}-12-31`)}的党费收支公布如下，请党员监督。`, small)
@@ -87,6 +87,7 @@ export async function writePublication({ organisationName, year, on, byName, ope
     { head: [centred('项目', true), centred('金额（元）', true)], height: 28 },
   )
   pdf.gap(10)
+  if (rest.edition !== undefined) pdf.paragraph('账目已作更正，此前公布的数额以本版为准。', note, 0)
   if (rest.withheld) pdf.paragraph('为保护党员个人收入信息，本支部收缴、上缴数额由上级党委合并公布。', note, 0)
   pdf.paragraph(`如有疑问，请联系${byName}。依据：${citationOf('FEE-YEARLY')}`, note, 0)
   pdf.closing(organisationName, formatDay(on))

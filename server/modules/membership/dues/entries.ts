@@ -6,7 +6,7 @@ import { dayOf } from '#rules'
 
 export type Entry = z.output<typeof DuesEntry>
 type LedgerView = z.output<typeof DuesBook>
-export type LedgerTotals = Omit<z.output<typeof DuesPublication>, 'organisationName' | 'year' | 'on' | 'byName' | 'withheld'>
+export type LedgerTotals = Omit<z.output<typeof DuesPublication>, 'organisationName' | 'year' | 'on' | 'byName' | 'withheld' | 'edition'>
 
 /** The receipt number: the entry's date and the last eight characters of its id. */
 const number = sql`to_char(e.on_day, 'YYYYMMDD') || '-' || upper(right(e.id::text, 8))`
@@ -37,6 +37,26 @@ export type NewEntry = Pick<Entry, 'id' | 'kind' | 'fen'> &
     aboutId?: string | null
   }
 
+/** SQL: the day on which an entry counts in totals and statements. */
+export const countedOn = (entry: string): RawBuilder<string> =>
+  sql`coalesce(${sql.ref(`${entry}.counted_on`)}, ${sql.ref(`${entry}.on_day`)})`
+
+/**
+ * Returns the day on which a new entry counts. A reversal counts with the entry that it reverses. In a year whose statistics are locked,
+ * either is an adjustment and counts today.
+ */
+async function findCountedDay(ctx: Context, { county, id }: Pick<Node, 'id' | 'county'>, { onDay, reverses }: NewEntry): Promise<string> {
+  const today = dayOf(ctx.now)
+  const reversed = reverses
+    ? await ctx.find(sql<{ day: string }>`select ${countedOn('e')} as day from dues.entry e where id = ${reverses}`)
+    : undefined
+  const day = reversed?.day ?? onDay ?? today
+  if (day.slice(0, 4) === today.slice(0, 4)) return day
+  const locked = await ctx.find(sql`
+    select from statistics.closed where county = ${county} and organisation_id = ${id} and year >= ${Number(day.slice(0, 4))} and locked_at is not null`)
+  return locked === undefined ? day : today
+}
+
 /** Appends entries to an organisation's ledger in the caller's name. */
 export async function recordEntries(
   ctx: Context,
@@ -45,24 +65,26 @@ export async function recordEntries(
 ): Promise<void> {
   const { county, path, id: organisationId, name: organisationName } = book
   const common = { county, path, organisationId, organisationName, accountId: ctx.account.id, byName: ctx.account.name }
-  await ctx.query(
-    insert(
-      'dues.entry',
-      entries.map((entry) => ({ ...common, onDay: dayOf(ctx.now), ...entry })),
-    ),
+  const rows = await Promise.all(
+    entries.map(async (entry) => {
+      const [{ onDay = dayOf(ctx.now) }, day] = [entry, await findCountedDay(ctx, book, entry)]
+      return { ...common, ...entry, onDay, countedOn: day === onDay ? null : day }
+    }),
   )
+  await ctx.query(insert('dues.entry', rows))
   for (const { id, memberId, reverses } of entries)
     ctx.happened(typeof reverses === 'string' ? 'dues.entry.reversed' : 'dues.entry.written', book, id, { person: memberId ?? id })
 }
 
 /**
  * Builds SQL for all money movements of a ledger: its own entries, plus the difference when a recipient confirmed another amount than was
- * remitted or allotted. A shortfall of even one 分 therefore stays in the sender's ledger, and both ledgers agree.
+ * remitted or allotted. A shortfall of even one 分 therefore stays in the sender's ledger, and both ledgers agree. `on_day` is the day on
+ * which the movement counts.
  */
 export const ledgerMovements = (organisationId: string): RawBuilder<unknown> => sql`
-  select id, place, on_day, kind, fen, central, use from dues.entry where organisation_id = ${organisationId}
+  select id, place, ${countedOn('e')} as on_day, kind, fen, central, use from dues.entry e where organisation_id = ${organisationId}
   union all
-  select r.id, r.place, r.on_day, m.kind, r.fen - s.sign * m.fen, r.central - s.sign * m.central, m.use
+  select r.id, r.place, ${countedOn('r')}, m.kind, r.fen - s.sign * m.fen, r.central - s.sign * m.central, m.use
   from dues.entry r join dues.entry m on m.id = r.about_id, lateral (select case when r.reverses is null then 1 else -1 end as sign) s
   where r.other_id = ${organisationId} and r.fen <> s.sign * m.fen`
 

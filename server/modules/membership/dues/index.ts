@@ -1,8 +1,9 @@
 /** Dues (党费): the amount each member pays, and each organisation's ledger, exact to the 分. */
 import { caseStepsHook } from '#modules/core/cases'
+import { registrationObstacleHook } from '#modules/directory/members'
 import { openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
-import { getDissolutionBlockers } from './ledgerGuards.ts'
+import { findPaymentsOfMember, getDissolutionBlockers } from './ledgerGuards.ts'
 import { reliefHooks } from './relief.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
@@ -25,6 +26,10 @@ export const dues: Module = {
   handlers: routes,
   subjects: [duesSubject, arrearsSubject],
   tasks: listDuesTasks,
-  hooks: [caseStepsHook.implement('dues-relief', reliefHooks), openWorkHook.implement('dues', getDissolutionBlockers)],
+  hooks: [
+    caseStepsHook.implement('dues-relief', reliefHooks),
+    openWorkHook.implement('dues', getDissolutionBlockers),
+    registrationObstacleHook.implement(findPaymentsOfMember),
+  ],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

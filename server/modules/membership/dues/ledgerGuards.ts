@@ -1,6 +1,6 @@
 /** Guards ledgers against organisation changes. After a merger, the successor has the ledger and remits its balance (tables.ts). */
 import { findNode, type OpenWork } from '#modules/directory/organisations'
-import { type Context, DomainError, type Node, sql } from '#platform'
+import { type Context, DomainError, type LocalizedText, type Node, sql } from '#platform'
 import { collectsDues } from './clerks.ts'
 import { listRemittances, getBalances } from './entries.ts'
 
@@ -49,4 +49,14 @@ export async function getDissolutionBlockers(ctx: Context, { id }: { id: string 
     en: `Dues sent to ${to} are unconfirmed. Ask the recipient to confirm them first.`,
   }))
   return { effects: [], blockers: [...(balance > 0 || toRemit > 0 ? [balanceBlocker] : []), ...waiting] }
+}
+
+/** Payments must not stay with a record that no longer counts. */
+export async function findPaymentsOfMember(ctx: Context, memberId: string): Promise<LocalizedText | undefined> {
+  const paid = await ctx.find(sql`select from dues.entry where member_id = ${memberId} group by kind having sum(fen) <> 0`)
+  if (paid === undefined) return undefined
+  return {
+    zh: '本条党员信息下有交费记录。重复登记的，请撤销没有交费记录的一条，或先冲销交费并补记到保留的一条。',
+    en: 'This record has dues payments. For a double entry, void the record without any, or first rebook the payments to the one that stays.',
+  }
 }

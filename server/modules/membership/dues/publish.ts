@@ -7,7 +7,7 @@ import { domainError, type Context, advisoryLock, insert, type Node, sql, notify
 import { ruleInteger, fixedDues } from '#rules'
 import { ruleContextAt } from './accounts.ts'
 import { collectsDues, listMemberAccountIds } from './clerks.ts'
-import { type LedgerTotals, calculateTotals, spendableAmount, emptyTotals } from './entries.ts'
+import { countedOn, type LedgerTotals, calculateTotals, spendableAmount, emptyTotals } from './entries.ts'
 
 export type Publication = z.output<typeof DuesPublication>
 type PublishedFigures = LedgerTotals & Pick<Publication, 'withheld'>
@@ -15,16 +15,23 @@ type PublishedFigures = LedgerTotals & Pick<Publication, 'withheld'>
 /** Lists the publications of these organisations, newest year first, with only the latest version of each year. */
 export async function listPublications(ctx: Context, organisationIds: readonly string[]): Promise<Publication[]> {
   const rows = await ctx.query(sql<Omit<Publication, keyof PublishedFigures> & { figures: PublishedFigures }>`
-    select distinct on (p.year, o.n) ${nameOf(sql`o.id`)} as "organisationName", p.year, p.on_day as "on", p.by_name, p.figures
+    select distinct on (p.year, o.n) ${nameOf(sql`o.id`)} as "organisationName", p.year, p.on_day as "on", p.by_name, p.figures,
+      (select count(*)::int from dues.publication e where (e.county, e.organisation_id, e.year) = (p.county, p.organisation_id, p.year)
+        and e.place <= p.place and e.on_day > make_date(p.year, 12, 31)) as edition
     from unnest(${organisationIds}::uuid[]) with ordinality o(id, n) join dues.publication p on p.organisation_id = o.id
     order by p.year desc, o.n, p.place desc limit 20`)
-  return rows.map(({ figures, ...rest }) => ({ ...rest, ...figures, kinds: { ...emptyTotals(), ...figures.kinds } }))
+  return rows.map(({ figures, edition = 0, ...rest }) => ({
+    ...rest,
+    ...(edition > 1 && { edition }),
+    ...figures,
+    kinds: { ...emptyTotals(), ...figures.kinds },
+  }))
 }
 
-const inYear = (year: number) => sql`on_day between ${`${year}-01-01`}::date and ${`${year}-12-31`}::date`
+const inYear = (year: number) => sql`${countedOn('e')} between ${`${year}-01-01`}::date and ${`${year}-12-31`}::date`
 
 export const hasEntries = async (ctx: Context, node: Node, year: number): Promise<boolean> =>
-  (await ctx.find(sql`select from dues.entry where organisation_id = ${node.id} and ${inYear(year)} limit 1`)) !== undefined
+  (await ctx.find(sql`select from dues.entry e where organisation_id = ${node.id} and ${inYear(year)} limit 1`)) !== undefined
 
 /**
  * Calculates the figures to publish. Farmers pay very little, so if only one or two members pay by income, the total reveals their income.
@@ -65,18 +72,24 @@ export async function publishDues(ctx: Context, node: Node, year: number): Promi
     select place, figures, on_day as "on", by_name from dues.publication
     where county = ${node.county} and organisation_id = ${node.id} and year = ${year} order by place desc limit 1`)
   const publication = { ...figures, organisationName: node.name, year }
+  const readEdition = async () => {
+    const { edition } = (await listPublications(ctx, [node.id])).find((each) => each.year === year) ?? {}
+    return edition === undefined ? {} : { edition }
+  }
   if (last !== undefined && isDeepStrictEqual(last.figures, figures) && (last.on === on || last.on > `${year}-12-31`))
-    return { ...publication, on: last.on, byName: last.byName }
+    return { ...publication, ...(await readEdition()), on: last.on, byName: last.byName }
   const [place, byName] = [(last?.place ?? 0) + 1, ctx.account.name]
   await ctx.query(insert('dues.publication', { ...key, place, figures, byName, onDay: on }))
   ctx.happened('dues.year.published', node, node.id)
+  const edition = await readEdition()
+  const mark = 'edition' in edition ? { zh: '（更正）', en: ', corrected' } : { zh: '', en: '' }
   await notifyAll(ctx, collectsDues(node) ? await listMemberAccountIds(ctx, node) : [], {
     kind: 'dues.published',
-    title: { zh: `${node.name}已公布${year}年党费收支`, en: `${node.name} has published its ${year} dues statement` },
+    title: { zh: `${node.name}已公布${year}年党费收支${mark.zh}`, en: `${node.name} has published its ${year} dues statement${mark.en}` },
     body: { zh: '可查看党费收缴、上缴和使用情况。', en: 'View dues collected, remitted and spent.' },
     because: { zh: `您是${node.name}的党员。`, en: `You belong to ${node.name}.` },
     href: '/dues',
     once: `dues.published:${node.id}:${year}:${place}`,
   })
-  return { ...publication, on, byName }
+  return { ...publication, ...edition, on, byName }
 }

@@ -5,6 +5,7 @@ import { sectorDimension } from '#modules/directory/organisations'
 import { sql, type Subject } from '#platform'
 import { fixedDues, ruleInteger } from '#rules'
 import { ruleContextAt } from './accounts.ts'
+import { countedOn } from './entries.ts'
 
 const yuan = { zh: '元', en: 'yuan' }
 const none = { NONE: { zh: '不适用', en: 'Not applicable' } }
@@ -18,14 +19,14 @@ export const duesSubject: Subject = {
   listens: ['dues.entry.', 'organisations.organisation.'],
   // A reversal removes the entry that it reverses, so that a mistaken payer is not counted.
   facts: (nodes, { ctx, county, since }) => sql`
-    select e.organisation_id as node_id, e.on_day as day, e.member_id as person, coalesce(e.way, 'NONE') as way, coalesce(e.use, 'NONE') as use, o.sector,
+    select e.organisation_id as node_id, ${countedOn('e')} as day, e.member_id as person, coalesce(e.way, 'NONE') as way, coalesce(e.use, 'NONE') as use, o.sector,
       case when e.kind = 'DUES' then e.fen else 0 end as paid, case when e.kind = 'VOLUNTARY' then e.fen else 0 end as voluntary,
       case when e.kind = 'USED' then e.fen else 0 end as used,
       case when e.kind = 'DUES' and exists (
         select from jsonb_to_recordset(e.months) as part(fen int) where part.fen > ${fixedDues(ruleContextAt(ctx, { county })).most}
       ) then e.member_id end as earner
     from dues.entry e join (${nodes}) n(county, id) on n.id = e.organisation_id join organisations.organisation o on o.id = n.id
-    where e.on_day >= ${since} and e.kind in ('DUES', 'VOLUNTARY', 'USED') and e.use is distinct from 'ALLOTMENT' and e.reverses is null
+    where ${countedOn('e')} >= ${since} and e.kind in ('DUES', 'VOLUNTARY', 'USED') and e.use is distinct from 'ALLOTMENT' and e.reverses is null
       and not exists (select from dues.entry r where r.reverses = e.id)`,
   dimensions: {
     way: { label: { zh: '交纳方式', en: 'Payment method' }, aliases: ['方式'], values: { ...ways.words, ...none } },

@@ -4,7 +4,17 @@
  */
 import type { CaseDetail, StepHooks } from '#modules/core/cases'
 import { findLastAttendanceDay } from '#modules/party-life/meetings'
-import { isDecisionApplicable, changeMemberStatus, type Decision, suspendVotingRights, type MemberStatus } from '#modules/directory/members'
+import {
+  describeDayConflict,
+  findDayConflict,
+  findMemberStatus,
+  isDecisionApplicable,
+  changeMemberStatus,
+  type Decision,
+  listLedgerEntries,
+  suspendVotingRights,
+  type MemberStatus,
+} from '#modules/directory/members'
 import { type Context, type LocalizedText, validationError } from '#platform'
 import { type Answers, getCaseState } from '#procedures'
 import {
@@ -19,6 +29,7 @@ import {
 } from '#rules'
 import {
   isOffered,
+  isResolutionStillPassed,
   memberIn,
   maxVoteAgeMonths,
   assertResolutionStillPassed,
@@ -138,13 +149,63 @@ async function listLaterAttendanceWarnings(ctx: Context, { county, life: { answe
   ]
 }
 
+/** Finds the entry that keeps a membership from ending on the entered day, and words the conflict. */
+async function findEndDayConflict(
+  ctx: Context,
+  county: string,
+  member: MemberStatus,
+  answers: Answers,
+): Promise<LocalizedText | undefined> {
+  const { what, on } = answers
+  if ((what !== 'DIED' && what !== 'OTHER_END') || member.membership !== 'NORMAL') return undefined
+  const entries = await listLedgerEntries(ctx, [county], member.memberId)
+  const conflict = findDayConflict(entries, { kind: 'end', on: String(on), joinedOn: member.joinedOn })
+  return conflict && describeDayConflict(member.name, conflict)
+}
+
+async function listDayWarnings(ctx: Context, { county, life: { answers } }: CaseDetail): Promise<LocalizedText[]> {
+  const member = await findMemberStatus(ctx, county, memberIn(answers).memberId)
+  const conflict = member && (await findEndDayConflict(ctx, county, member, answers))
+  if (conflict === undefined) return []
+  return [
+    {
+      zh: `${conflict.zh}，批准后将按该记录的日期登记。请支部撤回，核对后重报。`,
+      en: `${conflict.en}, so an approval would record that entry’s date. The branch should withdraw this and check both.`,
+    },
+  ]
+}
+
+/** A vote stands until its minutes are corrected, and a decision without an entered day holds from its approval. */
+async function findCorrectionObstacle(ctx: Context, detail: CaseDetail, on: string | undefined): Promise<LocalizedText | undefined> {
+  const { answers } = detail.life
+  if (on !== undefined && answers['on'] === undefined)
+    return {
+      zh: '该变动自批准之日起生效，不能更正日期。',
+      en: 'This change holds from the day of its approval, which cannot be corrected.',
+    }
+  if (answers['vote'] === undefined || !(await isResolutionStillPassed(ctx, detail))) return undefined
+  return {
+    zh: '该变动经支部大会表决通过，不能按录入错误撤销。表决记录有误的，请先更正会议记录。',
+    en: 'The general meeting voted for this change, so it is no entry error. If the vote was recorded wrongly, correct the minutes first.',
+  }
+}
+
 export const statusChangeHooks: Partial<StepHooks> = {
   isOffered,
-  warnings: listLaterAttendanceWarnings,
-  async opens(ctx, _services, { organisation, on }, input) {
+  findCorrectionObstacle,
+  warnings: async (ctx, detail) => [...(await listDayWarnings(ctx, detail)), ...(await listLaterAttendanceWarnings(ctx, detail))],
+  async opens(ctx, _services, { organisation, on, strictDates }, input) {
     const [member, county] = [await getMemberForNewCase(ctx, organisation, 'standing', input), organisation?.county ?? '']
     const first = validateChange(member, input, county, on)
     await assertNoLaterAttendance(ctx, county, member, input)
+    const conflict = strictDates === true ? await findEndDayConflict(ctx, county, member, input) : undefined
+    if (conflict !== undefined)
+      throw validationError(
+        'DATES_DISAGREE',
+        'body.answers.on',
+        `${conflict.zh}。请核对日期；该记录有误的，请先在“变动记录”中撤销或更正。`,
+        `${conflict.en}. Check it. If that entry is wrong, void or correct it first under “Member changes”.`,
+      )
     return first === undefined ? {} : { sum: first.sentence }
   },
   async brings(ctx, detail, step) {
@@ -164,6 +225,6 @@ export const statusChangeHooks: Partial<StepHooks> = {
     validateChange(await getCaseMember(ctx, detail), life.answers, county, today)
     const [kind, { memberId }, paper] = [kindOf(what ?? ''), memberIn(life.answers), document ?? formatDocumentReference(detail)]
     if (kind === 'RIGHTS_REST') await suspendVotingRights(ctx, county, memberId, on, until ?? on)
-    else await changeMemberStatus(ctx, services, county, memberId, { kind, on, paper })
+    else await changeMemberStatus(ctx, services, county, memberId, { kind, on, paper, caseId: detail.id })
   },
 }

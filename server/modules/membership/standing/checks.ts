@@ -132,15 +132,18 @@ export async function getPassedVote(
   )
 }
 
-/**
- * Checks again that the resolution passed before acting on it, because a confirmed record can be amended. @throws DomainError WRONG_STATE
- */
-export async function assertResolutionStillPassed(ctx: Context, { county, organisationId, life, openedOn }: CaseDetail): Promise<void> {
+/** Checks again that the case's resolution passed, because a confirmed record can be amended. True for a case without a vote. */
+export async function isResolutionStillPassed(ctx: Context, { county, organisationId, life, openedOn }: CaseDetail): Promise<boolean> {
   const stored = life.answers['vote']
   const vote = isLocalizedText(stored) ? stored.zh : stored
-  if (typeof vote !== 'string') return
+  if (typeof vote !== 'string') return true
   const passed = await listBranchResolutions(ctx, county, organisationId ?? '', addMonths(openedOn, -maxVoteAgeMonths))
-  if (passed.some((one) => vote.startsWith(formatResolution(one)))) return
+  return passed.some((one) => vote.startsWith(formatResolution(one)))
+}
+
+/** @throws DomainError WRONG_STATE if the corrected minutes show that the case's resolution failed */
+export async function assertResolutionStillPassed(ctx: Context, detail: CaseDetail): Promise<void> {
+  if (await isResolutionStillPassed(ctx, detail)) return
   throw domainError(
     'WRONG_STATE',
     '会议记录更正后该决议未通过，无法继续办理，请撤回或不予批准。',

@@ -53,6 +53,7 @@ export const dispositionHooks: Partial<StepHooks> = {
       kind,
       on: dayOf(ctx.now),
       paper: formatDocumentReference(detail),
+      caseId: detail.id,
     })
   },
 }

@@ -65,7 +65,7 @@ function stockLines(people: RawBuilder<unknown>, tree: RawBuilder<unknown>, node
 /**
  * Builds the CTEs to put after `with`: `line` (cell, gain, organisation_id, member_id, name, on_day), and `ours` and `were_ours`, the
  * subtree at the end of this year and of last year. A branch's whole year counts for its superior at year end, so a branch that moved
- * brings along its opening members.
+ * brings along its opening members. An entry of a locked year that has been voided since counts as a late correction.
  * @param county limits the rows to one county; null for all
  */
 export function countedLinesSql(node: NodeRef, year: number, county: string | null, detail: Detail): RawBuilder<unknown> {
@@ -78,8 +78,13 @@ export function countedLinesSql(node: NodeRef, year: number, county: string | nu
     at_beginning as materialized (
       select p.*, p.organisation_id in (select id from ours) as is_ours, p.organisation_id in (select id from were_ours) as was_ours
       from statistics.stock(array(select id from ours union select id from were_ours), ${year - 1}) p),
+    until_end as materialized (select * from statistics.changes(${ids}, ${year})),
+    until_beginning as materialized (select * from statistics.changes(${ids}, ${year - 1})),
     changed as materialized (
-      select * from statistics.changes(${ids}, ${year}) c where not exists (select from statistics.changes(${ids}, ${year - 1}) b where b.id = c.id)),
+      select organisation_id, member_id, name, on_day, kind, gain, other_id from until_end c where not exists (select from until_beginning b where b.id = c.id)
+      union all
+      select organisation_id, member_id, name, on_day, case when gain < 0 then 'CORRECTED_IN' else 'CORRECTED_OUT' end, -gain, other_id
+      from until_beginning b where is_voided and not exists (select from until_end c where c.id = b.id)),
     inside as materialized (${subtreeAtYearEnd(node, year, sql`select distinct other_id as id from changed`)}),
     line (cell, gain, organisation_id, member_id, name, on_day) as (
       ${stockLines(peopleOf(sql`at_end`, detail), sql`ours`, node, year, '')}

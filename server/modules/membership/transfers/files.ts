@@ -99,7 +99,8 @@ export async function exportSignedFile(
     const letter = await buildLetter(ctx, services, whole)
     return { text: await signFile(services.secrets, fileTypes.letter, letter), name: `组织关系介绍信-${letter.name}.jws` }
   }
-  const arrival = procedure === 'transfer-in' && reader.sides.includes('receiver') ? rows.find(({ step }) => step === 'arrive') : undefined
+  const hasArrived = procedure === 'transfer-in' && whole.closedOn !== null && reader.sides.includes('receiver')
+  const arrival = hasArrived ? rows.slice(-1).find(({ step }) => step === 'arrive') : undefined
   if (arrival === undefined)
     throw domainError(
       'WRONG_STATE',

@@ -7,7 +7,15 @@ import { type Context, hashOf, advisoryLock, type Node, type Services, sql, vali
 import { type Answers, type Person, getCaseState } from '#procedures'
 import { addMonths, formatDayWithYear, dayOf, endOfMonth, letterValidity, transferReceiptDeadline } from '#rules'
 import { distanceAnswer, outsideAreaOf } from './areaChoices.ts'
-import { getReceivingBranch, refreshStuckDay, saveTransferRow, requireCommittee, assertLetterNotExpired, textAnswer } from './row.ts'
+import {
+  arrivalIdOf,
+  getReceivingBranch,
+  refreshStuckDay,
+  saveTransferRow,
+  requireCommittee,
+  assertLetterNotExpired,
+  textAnswer,
+} from './row.ts'
 
 const personIn = (answers: Answers) => answers['person'] as Person
 
@@ -102,8 +110,8 @@ export const inboundHooks: Partial<StepHooks> = {
       fullMemberOn: input('fullMemberOn') || null,
     }
     const memberId = await withBranchScope(ctx, branch, (branchCtx) =>
-      transferIn(branchCtx, services, branch, person, `${input('issuer')}介绍信${input('letterNo')}`),
+      transferIn(branchCtx, services, branch, person, `${input('issuer')}介绍信${input('letterNo')}`, detail.id),
     )
-    await recordLetterDues(ctx, branch, { id: detail.id, memberId, day: input('duesUntil') })
+    await recordLetterDues(ctx, branch, { id: arrivalIdOf(detail), memberId, day: input('duesUntil') })
   },
 }

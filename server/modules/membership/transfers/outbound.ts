@@ -12,12 +12,23 @@ import {
   transferOut,
 } from '#modules/directory/members'
 import { findNode, getOrganisation, getReturnAddress, listAlternateApprovers } from '#modules/directory/organisations'
-import { domainError, type Context, advisoryLock, type Node, type Services, sql, notifyAll, validationError } from '#platform'
+import {
+  domainError,
+  type Context,
+  advisoryLock,
+  type LocalizedText,
+  type Node,
+  type Services,
+  sql,
+  notifyAll,
+  validationError,
+} from '#platform'
 import type { Answers } from '#procedures'
 import { lastReviewOf } from '#modules/party-life/reviews'
 import { addMonths, formatDayWithYear, dayOf, endOfMonth, letterValidity, yearsOld } from '#rules'
 import { distanceAnswer, outsideAreaOf } from './areaChoices.ts'
 import {
+  arrivalIdOf,
   getReceivingBranch,
   findChosenNode,
   refreshStuckDay,
@@ -64,18 +75,23 @@ export async function requireTransferable(ctx: Context, detail: CaseDetail): Pro
   )
 }
 
-/** Allows one open transfer per member. The lock serializes concurrent requests. @throws DomainError WRONG_STATE */
-async function assertNoOpenTransfer(ctx: Context, memberId: string): Promise<void> {
-  await advisoryLock(ctx, `transfer ${memberId}`)
+/** Names the member's open transfer, if there is one. A member may have only one. */
+async function describeOpenTransfer(ctx: Context, memberId: string): Promise<LocalizedText | undefined> {
   const other = await ctx.find(sql<{ end: string }>`
     select right(k.number, 4) as "end" from transfers.transfer t join cases.case k on k.county = t.county and k.id = t.id
     where t.member_id = ${memberId} and t.is_open`)
-  if (other === undefined) return
-  throw domainError(
-    'WRONG_STATE',
-    `该党员已有转接正在办理（尾号${other.end}）。如需变更去向，请先撤回。`,
-    `This member has a transfer in progress (…${other.end}). Withdraw it before changing the destination.`,
-  )
+  if (other === undefined) return undefined
+  return {
+    zh: `该党员已有转接正在办理（尾号${other.end}）。如需变更去向，请先撤回。`,
+    en: `This member has a transfer in progress (…${other.end}). Withdraw it before changing the destination.`,
+  }
+}
+
+/** The lock serializes concurrent requests. @throws DomainError WRONG_STATE */
+async function assertNoOpenTransfer(ctx: Context, memberId: string): Promise<void> {
+  await advisoryLock(ctx, `transfer ${memberId}`)
+  const other = await describeOpenTransfer(ctx, memberId)
+  if (other !== undefined) throw domainError('WRONG_STATE', other.zh, other.en)
 }
 
 /** Returns the last day of the month up to which dues are paid (党费交至), or undefined if dues are recorded on paper. */
@@ -125,24 +141,25 @@ async function buildLetter(ctx: Context, detail: CaseDetail): Promise<Answers> {
   }
 }
 
-/** @throws DomainError DATES_DISAGREE if the receipt is dated before the first letter */
-export function assertReceiptAfterLetter({ rows }: CaseDetail, receivedOn: string): void {
+/** Objects to a day of receipt before the first letter. */
+function findEarlyReceipt({ rows }: CaseDetail, receivedOn: string): LocalizedText | undefined {
   const first = rows.find(({ answers }) => 'validUntil' in answers)?.on ?? ''
-  if (receivedOn >= first) return
+  if (receivedOn >= first) return undefined
   const { zh, en } = formatDayWithYear(first)
-  throw validationError(
-    'DATES_DISAGREE',
-    'body.answers.receivedOn',
-    `介绍信开具日期为${zh}，请核对回执日期。`,
-    `The letter was issued on ${en}. Check the receipt date.`,
-  )
+  return { zh: `介绍信开具日期为${zh}，请核对回执日期。`, en: `The letter was issued on ${en}. Check the receipt date.` }
+}
+
+/** @throws DomainError DATES_DISAGREE if the receipt is dated before the first letter */
+export function assertReceiptAfterLetter(detail: CaseDetail, receivedOn: string): void {
+  const objection = findEarlyReceipt(detail, receivedOn)
+  if (objection !== undefined) throw validationError('DATES_DISAGREE', 'body.answers.receivedOn', objection.zh, objection.en)
 }
 
 /** Changes the home branch as of today, whatever the receipt's date, because the sender has been responsible until now. */
 async function changeHomeBranch(ctx: Context, services: Services, detail: CaseDetail, arrives: boolean): Promise<void> {
   const { answers } = detail.life
   const { committee, member, branch } = await requireTransferable(ctx, detail)
-  const move = { on: dayOf(ctx.now), paper: `组织关系介绍信${textAnswer(answers, 'letterNo')}`, settles: true } as const
+  const move = { on: dayOf(ctx.now), paper: `组织关系介绍信${textAnswer(answers, 'letterNo')}`, caseId: detail.id, settles: true } as const
   const to = arrives ? await getReceivingBranch(ctx, detail) : undefined
   if (to?.id === branch.id) return
   const hasMoved =
@@ -153,7 +170,7 @@ async function changeHomeBranch(ctx: Context, services: Services, detail: CaseDe
   ctx.audit({ operation: 'members.transferMember', county: branch.county, subjectId: member.memberId, rows: 1 })
   ctx.after(() => services.forget())
   if (to === undefined) return
-  await recordLetterDues(ctx, to, { id: detail.id, memberId: member.memberId, day: textAnswer(answers, 'duesUntil') })
+  await recordLetterDues(ctx, to, { id: arrivalIdOf(detail), memberId: member.memberId, day: textAnswer(answers, 'duesUntil') })
   const senders = (await listAlternateApprovers(ctx, committee, 'decide:case', { accounts: [] })).filter(
     ({ organisationId }) => organisationId === committee.id,
   )
@@ -166,7 +183,7 @@ async function changeHomeBranch(ctx: Context, services: Services, detail: CaseDe
     },
     because: { zh: `介绍信由${committee.name}开具。`, en: `${committee.name} issued the letter.` },
     href: `/cases/${detail.id}?of=${committee.id}`,
-    once: `transfers.receipt:${detail.id}`,
+    once: `transfers.receipt:${arrivalIdOf(detail)}`,
   })
 }
 
@@ -174,6 +191,8 @@ const receiptSteps: readonly string[] = ['receipt', 'lateReceipt']
 
 export const outboundHooks: Partial<StepHooks> = {
   deadlinesChanged: refreshStuckDay,
+  findCorrectionObstacle: (_ctx, detail, on) => Promise.resolve(on === undefined ? undefined : findEarlyReceipt(detail, on)),
+  findReopeningObstacle: (ctx, { life }) => describeOpenTransfer(ctx, memberIdOf(life.answers) ?? ''),
   // The letter is in the sending committee's name, so the transfer lapses when the member leaves that committee.
   staysAfterMerger: async (ctx, from, into) => (await findNearestCommittee(ctx, from))?.id !== (await findNearestCommittee(ctx, into))?.id,
   isOffered: (_ctx, { kind }) => Promise.resolve(holdsMembers(kind)),

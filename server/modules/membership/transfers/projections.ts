@@ -1,6 +1,6 @@
 /** Updates open transfers when the letter expires, the member dies or moves elsewhere, or the receiving branch ends. */
 import { randomUUID } from 'node:crypto'
-import { applyAutomaticStep, readCaseDetail, type CaseDetail } from '#modules/core/cases'
+import { applyAutomaticStep, applyStepForDeparture, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { findMergerSuccessor } from '#modules/directory/organisations'
 import {
   addJob,
@@ -17,7 +17,7 @@ import {
 import { getCaseState } from '#procedures'
 import { addDays, dayOf } from '#rules'
 import { getCurrentAffiliation } from './outbound.ts'
-import { findChosenNode, textAnswer, inTransitStates } from './row.ts'
+import { findChosenNode, memberIdOf, textAnswer, inTransitStates } from './row.ts'
 
 const batchSize = 100
 
@@ -68,8 +68,10 @@ async function recheckTransfer(ctx: Context, services: Services, { county, id }:
   const until = inTransitStates.includes(getCaseState(detail.life)) ? textAnswer(detail.life.answers, 'validUntil') : ''
   const next = until === '' ? null : sql`greatest(${until}::date, platform.today()) + 1`
   await ctx.query(sql`update transfers.transfer set look_on = ${next} where county = ${county} and id = ${id}`)
-  const [step, answers] = (await findAutomaticStep(ctx, detail)) ?? []
-  if (step !== undefined) await applyAutomaticStep(ctx, services, detail, step, randomUUID(), answers)
+  const [step, answers = {}] = (await findAutomaticStep(ctx, detail)) ?? []
+  if (step === 'lapse')
+    await applyStepForDeparture(ctx, services, detail, { step, answers, causeId: memberIdOf(detail.life.answers) ?? id })
+  else if (step !== undefined) await applyAutomaticStep(ctx, services, detail, step, randomUUID(), answers)
 }
 
 /**

@@ -3,7 +3,8 @@ import { caseStepsHook } from '#modules/core/cases'
 import { openWorkHook } from '#modules/directory/organisations'
 import { floatingPeopleHook } from '#modules/party-life/meetings'
 import { lazySeed, type Module } from '#platform'
-import { registrationsProjection, floatingPeopleProvider } from './projections.ts'
+import { closedRegistrationsHook, listRenewalTasks } from './closedByMistake.ts'
+import { registrationsProjection, floatingPeopleProvider, removedContacts } from './projections.ts'
 import { findGuestBlockers, outsideGuestHooks, settledGuestsProjection, settleGuestsJob } from './outsideGuests.ts'
 import { jobs } from './jobs.ts'
 import { listIssuerKeyTasks } from './keyTasks.ts'
@@ -34,10 +35,16 @@ export const floating: Module = {
     floatingPeopleHook.implement(floatingPeopleProvider),
     caseStepsHook.implement('floating-in', outsideGuestHooks),
     openWorkHook.implement('floating', findGuestBlockers),
+    removedContacts.hook,
+    closedRegistrationsHook,
   ],
   projections: [registrationsProjection, participationsProjection, settledGuestsProjection],
   jobs: (services) => [...jobs, settleGuestsJob(services)],
-  tasks: async (ctx) => [...(await listFloatingTasks(ctx)), ...(await listIssuerKeyTasks(ctx))],
+  tasks: async (ctx, keys) => [
+    ...(await listFloatingTasks(ctx)),
+    ...(await listIssuerKeyTasks(ctx)),
+    ...(await listRenewalTasks(ctx, keys)),
+  ],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seedPart),
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),

@@ -2,8 +2,18 @@
 import { cut } from '#contract/characters'
 import { isOnRoster, type MobilityStatus, syncMobilityStatus, findMemberInCounty } from '#modules/directory/members'
 import { type FloatingPeople, refreshRosters } from '#modules/party-life/meetings'
-import { type Context, endPosts, type Event, type Projection, sql, type PersonReference, personReference } from '#platform'
+import {
+  type Context,
+  defineUndoableUpdate,
+  endPosts,
+  type Event,
+  type Projection,
+  sql,
+  type PersonReference,
+  personReference,
+} from '#platform'
 import { dayOf, type FloatAction, floatSteps } from '#rules'
+import { recordClosure } from './closedByMistake.ts'
 import { selectOutsideGuests } from './outsideGuests.ts'
 import { updatePassState } from './passes.ts'
 import { isAbsenceOver, refreshDeadlines, selectRegistrations, withoutHost } from './rows.ts'
@@ -34,17 +44,30 @@ export const registrationsProjection: Projection = {
   async reset() {},
 }
 
+export const removedContacts = defineUndoableUpdate({
+  table: 'floating.registration',
+  suffix: 'contact',
+  columns: ['contact_id'],
+  alsoSet: sql`contact_name = coalesce((select name from members.member where id = earlier.contact_id), ''), version = t.version + 1`,
+  describe: (count) => ({
+    zh: `恢复${count}名流动党员的联系人（已另定的除外）。`,
+    en: `Floating members (${count}) get their contact back, unless they have a new one.`,
+  }),
+})
+
 /** Removes a contact who is no longer in the floating member's branch. The branch then has the pending step NAME_CONTACT. */
 export const contactReference: PersonReference = personReference({
   on: 'left',
   policy: 'end',
   run: (ctx, { rows: departures }) =>
-    ctx.query(sql`
-    update floating.registration r set contact_id = null, contact_name = '', content_hash = '', version = r.version + 1
-    from ${departures} d, members.member away
-    where d.left_on is not null and r.county = d.county and d.member_id in (r.contact_id, r.member_id) and r.contact_id is not null
-      and not ${isAbsenceOver} and (away.county, away.id) = (r.county, r.member_id) and not exists (
-        select from members.member m where (m.county, m.id, m.organisation_id) = (r.county, r.contact_id, away.organisation_id) and ${isOnRoster})`),
+    removedContacts.run(ctx, {
+      set: sql`contact_id = null, contact_name = '', content_hash = '', version = t.version + 1`,
+      from: sql`${departures} d, members.member away, floating.registration r`,
+      where: sql`(t.county, t.id) = (r.county, r.id) and d.left_on is not null and r.county = d.county
+        and d.member_id in (r.contact_id, r.member_id) and r.contact_id is not null
+        and not ${isAbsenceOver} and (away.county, away.id) = (r.county, r.member_id) and not exists (
+          select from members.member m where (m.county, m.id, m.organisation_id) = (r.county, r.contact_id, away.organisation_id) and ${isOnRoster})`,
+    }),
 })
 
 async function refreshAllDeadlines(ctx: Context): Promise<void> {
@@ -73,6 +96,7 @@ async function onMemberTransferred(ctx: Context, { county, subjectId, nodeId, pa
     const note = '组织关系已转出'
     await updatePassState(ctx, away, { side: 'HOME', pass: 'CLOSED' }, note)
     await recordStep(ctx, away, { action: 'CLOSE', on: dayOf(ctx.now), side: 'HOME', note }, { state: 'CLOSED', ...withoutHost })
+    await recordClosure(ctx, away)
     for (const at of [away.hostId, away.branchId]) if (at !== null) await endPosts(ctx, [subjectId], { roles: ['GUEST'], nodeId: at })
     await syncMobilityStatus(ctx, county, subjectId, { mobility: 'RESIDENT', destination: '', lostSince: null })
     await notifyPendingSteps(ctx, away)
@@ -120,6 +144,7 @@ async function onMemberChanged(ctx: Context, { county, subjectId }: Event): Prom
   const note = '不再是党员'
   await updatePassState(ctx, open, { side: 'HOME_COMMITTEE', pass: 'REVOKED' }, note)
   await recordStep(ctx, open, { action: 'CLOSE', on: dayOf(ctx.now), side: 'HOME', note }, { state: 'CLOSED', ...withoutHost })
+  await recordClosure(ctx, open)
   // A host may have granted a guest post after the membership ended.
   await endPosts(ctx, [subjectId])
 }

@@ -1,9 +1,11 @@
-/** Applies the end of a membership that is recorded late to the unconfirmed gatherings held since. */
+/** Applies the end of a membership that is recorded late, or a corrected change, to the unconfirmed gatherings held since. */
+import type { RosterMember } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, domainError, type RawBuilder, sql } from '#platform'
+import { type Context, domainError, type Event, type RawBuilder, sql } from '#platform'
 import { type Advice, countRoster, validateVoteCounts } from '#rules'
 import { loadGathering, type Roster, rosterRows, type StoredGathering } from './read.ts'
 import { evaluateResolutions } from './record.ts'
+import { listExpectedMembers } from './roster.ts'
 import { updateGathering } from './steps.ts'
 
 const unconfirmedStates = ['IN_PROGRESS', 'DRAFT_MINUTES']
@@ -44,9 +46,46 @@ async function excludeMember(ctx: Context, gathering: StoredGathering, memberId:
     await ctx.query(sql`delete from meetings.attendance where ${isMember} and state not in ('PRESENT_ONSITE', 'PRESENT_ONLINE')`)
     return
   }
+  await evaluateVotesAgain(ctx, gathering)
+}
+
+async function evaluateVotesAgain(ctx: Context, gathering: StoredGathering): Promise<void> {
   const roster = await rosterRows(ctx, gathering.county, gathering.id)
   if (findVoteViolation(gathering, roster) === undefined)
     await updateGathering(ctx, gathering, { resolutions: evaluateResolutions(gathering.resolutions, roster, gathering) })
+}
+
+/** A member who was missing from the roster is added without a mark, for the recorder to fill in. */
+async function includeMember(
+  ctx: Context,
+  gathering: StoredGathering,
+  { memberId, name, probationary, hasVote }: RosterMember,
+): Promise<void> {
+  await ctx.query(sql`
+    insert into meetings.attendance (county, gathering_id, member_id, name, capacity, has_vote, expected, state)
+    values (${gathering.county}, ${gathering.id}, ${memberId}, ${name}, ${probationary ? 'PROBATIONARY' : 'MEMBER'}, ${hasVote}, true, 'EXPECTED')
+    on conflict (county, gathering_id, member_id) do update set capacity = excluded.capacity, has_vote = excluded.has_vote, expected = true`)
+  if (gathering.state !== 'IN_PROGRESS') await evaluateVotesAgain(ctx, gathering)
+}
+
+/** Counts a member at a branch's unconfirmed gatherings as their corrected history says. */
+export async function recountCorrectedMember(ctx: Context, { county, nodeId, path, subjectId: memberId, data }: Event): Promise<void> {
+  const organisation = await findNode(ctx, nodeId)
+  if (organisation === undefined) return
+  const affected = await ctx.query(sql<{ id: string }>`
+    select id from meetings.gathering where county = ${county} and organisation_id = ${nodeId}
+      and state = any(${unconfirmedStates}::text[]) and held_on >= ${data['since']}::date order by id`)
+  for (const { id } of affected) {
+    const gathering = await loadGathering(ctx, organisation, id, true)
+    if (!unconfirmedStates.includes(gathering.state) || gathering.heldOn === null) continue
+    const member = (await listExpectedMembers(ctx, organisation, gathering, gathering.heldOn)).find((each) => each.memberId === memberId)
+    const row = (await rosterRows(ctx, county, id)).find(
+      (each) => each.memberId === memberId && each.expected && each.capacity !== 'FLOW_IN',
+    )
+    if (member?.hasVote === row?.hasVote) continue
+    await (member === undefined ? excludeMember(ctx, gathering, memberId) : includeMember(ctx, gathering, member))
+    ctx.emit({ type: 'meetings.roster.kept', county, nodeId, path, subjectId: id, data: { gatheringId: id } })
+  }
 }
 
 /** Names the people who are recorded as present, chair or speaker, but were not members on the day. */

@@ -3,9 +3,10 @@ import { staffedWorkflowsHook } from '#modules/core/staffing'
 import { openWorkHook } from '#modules/directory/organisations'
 import { roomKindsHook } from '#modules/core/rooms'
 import { lazySeed, type Module } from '#platform'
-import { exemptionsProjection, rostersProjection, memberNamesProjection, getOpenMeetingWork } from './projections.ts'
+import { departureHooks, exemptionsProjection, rostersProjection, memberNamesProjection, getOpenMeetingWork } from './projections.ts'
 import { listArchiveTasks } from './archiveTasks.ts'
 import { measures } from './measures.ts'
+import { qualityRules } from './quality.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 import { gatheringRoomKind, listVideoTasks } from './video.ts'
@@ -54,7 +55,9 @@ export const meetings: Module = {
     staffedWorkflowsHook.implement(minutesStaffing.source, minutesStaffing),
     openWorkHook.implement('meetings', getOpenMeetingWork),
     roomKindsHook.implement('gathering', gatheringRoomKind),
+    ...departureHooks,
   ],
+  qualityRules,
   tasks: async (ctx) => [...(await listVideoTasks(ctx)), ...(await listArchiveTasks(ctx))],
   measures,
   projections: [rostersProjection, memberNamesProjection, exemptionsProjection],

@@ -3,6 +3,7 @@ import { createMemberNamesProjection, isOnRoster } from '#modules/directory/memb
 import { findNode, type OpenWork, affectedOrganisationIds } from '#modules/directory/organisations'
 import {
   type Context,
+  defineUndoableUpdate,
   type Projection,
   type LocalizedText,
   sql,
@@ -14,7 +15,7 @@ import {
 } from '#platform'
 import { type MeetingScope, getMeetingScope } from './scope.ts'
 import { notifyConfirmers } from './contributors.ts'
-import { excludeFormerMembers } from './formerMembers.ts'
+import { excludeFormerMembers, recountCorrectedMember } from './formerMembers.ts'
 import { notifyRoster } from './notice.ts'
 import { snapshotRoster } from './roster.ts'
 import { cancelGathering } from './plan.ts'
@@ -31,24 +32,49 @@ export const memberNamesProjection = createMemberNamesProjection('meetings', asy
     update meetings.gathering g set host_name = r.name from renamed r where (g.county, g.id, g.host_id) = (r.county, r.gathering_id, r.member_id)`)
 })
 
+const endedExemptions = defineUndoableUpdate({
+  table: 'meetings.exemption',
+  columns: ['ended_on'],
+  dependsOnDay: true,
+  isRestorable: sql`not exists (select from meetings.exemption o
+    where (o.county, o.organisation_id, o.member_id, o.year) = (t.county, t.organisation_id, t.member_id, t.year) and o.ended_on is null)`,
+  alsoSet: sql`version = t.version + 1`,
+  describe: (count) => ({ zh: `${count}项长期请假的截止日期随之调整。`, en: `The end of long-term leave (${count}) follows.` }),
+})
+
+const removedChairs = defineUndoableUpdate({
+  table: 'meetings.gathering',
+  columns: ['host_id'],
+  isRestorable: sql`t.state in ('PLANNED', 'NOTIFIED', 'POSTPONED')`,
+  alsoSet: sql`version = t.version + 1`,
+  describe: (count) => ({
+    zh: `恢复${count}次会议的主持人（已召开或已另定的除外）。`,
+    en: `They chair their meetings (${count}) again, unless those have begun or have another chair.`,
+  }),
+})
+
+export const departureHooks = [endedExemptions.hook, removedChairs.hook]
+
 /** Ends a departed member's exemptions. After a merger or split, the new branch gets a copy. */
 export const exemptedMemberReference: PersonReference = personReference({
   on: 'left',
   policy: 'end',
   run: async (ctx, { rows: departures }) => {
-    const isRunning = sql`(e.county, e.organisation_id, e.member_id) = (d.county, d.organisation_id, d.member_id)
-    and e.year >= extract(year from d.left_on) and (e.ended_on is null or e.ended_on > d.left_on)`
+    const isRunning = sql`(t.county, t.organisation_id, t.member_id) = (d.county, d.organisation_id, d.member_id)
+    and t.year >= extract(year from d.left_on) and (t.ended_on is null or t.ended_on > d.left_on)`
     await ctx.query(sql`
     insert into meetings.exemption (county, id, organisation_id, path, member_id, name, year, reason, ended_on, by_name)
-    select e.county, gen_random_uuid(), m.organisation_id, m.path, m.id, m.name, e.year, e.reason, e.ended_on, e.by_name
-    from ${departures} d join meetings.exemption e on ${isRunning} join members.member m on (m.county, m.id) = (e.county, e.member_id)
+    select t.county, gen_random_uuid(), m.organisation_id, m.path, m.id, m.name, t.year, t.reason, t.ended_on, t.by_name
+    from ${departures} d join meetings.exemption t on ${isRunning} join members.member m on (m.county, m.id) = (t.county, t.member_id)
     where ${isOnRoster} and exists (
       select from organisations.change c
-      where c.kind in ('MERGE', 'SPLIT') and (c.organisation_id, c.other_id, c.effective_on) = (e.organisation_id, m.organisation_id, d.left_on))
+      where c.kind in ('MERGE', 'SPLIT') and (c.organisation_id, c.other_id, c.effective_on) = (t.organisation_id, m.organisation_id, d.left_on))
     on conflict do nothing`)
-    await ctx.query(
-      sql`update meetings.exemption e set ended_on = d.left_on, version = version + 1 from ${departures} d where ${isRunning}`,
-    )
+    await endedExemptions.run(ctx, {
+      set: sql`ended_on = d.left_on, version = t.version + 1`,
+      from: sql`${departures} d`,
+      where: isRunning,
+    })
   },
 })
 
@@ -57,10 +83,12 @@ export const chairReference: PersonReference = personReference({
   on: 'left',
   policy: 'end',
   run: (ctx, { rows: departures }) =>
-    ctx.query(sql`
-    update meetings.gathering g set host_id = null, version = version + 1 from ${departures} d
-    where (g.county, g.organisation_id, g.host_id) = (d.county, d.organisation_id, d.member_id)
-      and g.state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and g.planned_start at time zone 'Asia/Shanghai' >= d.left_on`),
+    removedChairs.run(ctx, {
+      set: sql`host_id = null, version = t.version + 1`,
+      from: sql`${departures} d`,
+      where: sql`(t.county, t.organisation_id, t.host_id) = (d.county, d.organisation_id, d.member_id)
+        and t.state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and t.planned_start at time zone 'Asia/Shanghai' >= d.left_on`,
+    }),
 })
 
 export const attendeeReference: PersonReference = personReference({
@@ -116,12 +144,13 @@ async function escalateUnconfirmedRecords(ctx: Context, branch: MeetingScope): P
 /** Adds new members to announced and running gatherings, and removes members who have left. */
 export const rostersProjection: Projection = {
   name: 'meetings.keepRosters',
-  listens: ['members.member.registered', 'members.member.changed', 'members.member.transferred'],
+  listens: ['members.member.registered', 'members.member.changed', 'members.member.transferred', 'members.member.corrected'],
   // Check-ins wait for the attendance rows that it locks, so a backlog must not become one long transaction.
   batchSize: 50,
   async apply(ctx, events) {
     const withNewMembers = new Set(events.flatMap(({ type, nodeId }) => (type === 'members.member.registered' ? [nodeId] : [])))
     for (const nodeId of affectedOrganisationIds(events)) await refreshRosters(ctx, nodeId, withNewMembers.has(nodeId))
+    for (const event of events) if (event.type === 'members.member.corrected') await recountCorrectedMember(ctx, event)
   },
   // Nothing to reset: rosters are source records, and sent notices cannot be undone.
   async reset() {},

@@ -13,7 +13,7 @@ import { deriveGuestId } from './guests.ts'
  * Lists the members expected on a day: seat holders for a committee meeting or any gathering of a higher committee, the group for a group
  * meeting, otherwise the whole branch. Planning does not allow these kinds to be mixed.
  */
-async function listExpectedMembers(
+export async function listExpectedMembers(
   ctx: Context,
   organisation: Node,
   { segments, groupId }: Pick<StoredGathering, 'segments' | 'groupId'>,

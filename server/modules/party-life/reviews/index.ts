@@ -1,7 +1,7 @@
 /** Annual member reviews (民主评议), talks (谈心谈话) and admission anniversaries (政治生日). */
 import { openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
-import { memberNamesProjection, memberTransfersProjection } from './projections.ts'
+import { departedReviewees, memberNamesProjection, memberTransfersProjection } from './projections.ts'
 import { replaceLostBoxes, startBallotStoreHeartbeat } from './ballotStoreHealth.ts'
 import { findReviewBlockers } from './mergers.ts'
 import { routes } from './routes.ts'
@@ -15,7 +15,7 @@ export const reviews: Module = {
   name: 'reviews',
   tables,
   handlers: routes,
-  hooks: [openWorkHook.implement('reviews', findReviewBlockers)],
+  hooks: [openWorkHook.implement('reviews', findReviewBlockers), departedReviewees.hook],
   whileServing: startBallotStoreHeartbeat,
   projections: [memberNamesProjection, memberTransfersProjection],
   jobs: () => [{ name: 'reviews.replaceLostBoxes', cron: '* * * * *', work: (ctx) => replaceLostBoxes(ctx) }],

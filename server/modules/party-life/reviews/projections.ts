@@ -1,6 +1,6 @@
 /** Follows names and departures, and carries a transferred member's self-assessment to the new branch. */
 import { createMemberNamesProjection } from '#modules/directory/members'
-import { type Projection, sql, type PersonReference, personReference } from '#platform'
+import { defineUndoableUpdate, type Projection, sql, type PersonReference, personReference } from '#platform'
 import { continueReviewAfterMerger } from './mergers.ts'
 
 export const memberNamesProjection = createMemberNamesProjection('reviews', (ctx, members) =>
@@ -10,15 +10,27 @@ export const memberNamesProjection = createMemberNamesProjection('reviews', (ctx
       and (r.county, r.organisation_id, r.year) = (p.county, p.organisation_id, p.year) and r.state <> 'CLOSED'`),
 )
 
+const isInOpenReview = sql<boolean>`exists (
+  select from reviews.review r where (r.county, r.organisation_id, r.year) = (t.county, t.organisation_id, t.year) and r.state <> 'CLOSED')`
+
+export const departedReviewees = defineUndoableUpdate({
+  table: 'reviews.person',
+  key: ['county', 'organisation_id', 'year', 'member_id'],
+  columns: ['has_left'],
+  isRestorable: isInOpenReview,
+  describe: () => ({ zh: '尚未结束的民主评议名单随之调整。', en: 'The roster of an open review follows.' }),
+})
+
 /** Marks the members who leave during a review. Their rows stay, because the ballots were issued for the whole roster. */
 export const reviewedMemberReference: PersonReference = personReference({
   on: 'left',
   policy: 'end',
   run: (ctx, { rows: departures }) =>
-    ctx.query(sql`
-    update reviews.person p set has_left = d.left_on is not null from ${departures} d, reviews.review r
-    where (p.county, p.organisation_id, p.member_id) = (d.county, d.organisation_id, d.member_id)
-      and (r.county, r.organisation_id, r.year) = (p.county, p.organisation_id, p.year) and r.state <> 'CLOSED'`),
+    departedReviewees.run(ctx, {
+      set: sql`has_left = d.left_on is not null`,
+      from: sql`${departures} d`,
+      where: sql`(t.county, t.organisation_id, t.member_id) = (d.county, d.organisation_id, d.member_id) and ${isInOpenReview}`,
+    }),
 })
 
 /**

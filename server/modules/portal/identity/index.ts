@@ -9,6 +9,7 @@ import { auditRoutes } from './auditRoutes.ts'
 import { approvalTasks, batchStaffing } from './batches/approvers.ts'
 import { batchRoutes } from './batches/routes.ts'
 import { smsJob } from './batches/sms.ts'
+import { endedPostsHook, listRegrantTasks } from './endedByMistake.ts'
 import { fileRoutes } from './files.ts'
 import { postRoutes } from './currentPosts.ts'
 import { handOverRoutes } from './handOver.ts'
@@ -93,12 +94,14 @@ export const identity: Module = {
   hooks: [
     assignPostsHook.implement(syncPostsWithOffices),
     missingApproverHook.implement(findMissingApprover),
+    endedPostsHook,
     ...[approvalStaffing, batchStaffing].map((workflow) => staffedWorkflowsHook.implement(workflow.source, workflow)),
   ],
   projections: [approvalNotificationsProjection, gettingStartedProjection],
   tasks: async (ctx, keys) => [
     ...(await approvalTasks(ctx, keys)),
     ...(await listExpiryTasks(ctx, keys)),
+    ...(await listRegrantTasks(ctx, keys)),
     ...(await listSignInPolicyTasks(ctx, keys)),
   ],
   jobs: (services) => [smsJob(services), disuseJob(services), recheckApprovalsJob(services)],

@@ -31,7 +31,7 @@ import { body, type Cell, centred, note, PdfDocument, small } from './pdfDocumen
 import { formatDay, formatClockTime } from './format.ts'
 import type { FullNameOf } from './signers.ts'
 import { writeOrganisationSlip } from './transferPaper.ts'
-import { findVoidNotice } from './voidNotice.ts'
+import { findCorrectionNotice, findVoidNotice } from './voidNotice.ts'
 
 /** Writes a blank form, to be filled in by hand and taken to a counter. */
 export async function writeEmptyForm(guide: Guide, now: Date): Promise<Buffer> {
@@ -76,7 +76,7 @@ async function writePoster(caseDetail: Case, entry: Case['entries'][number], gui
 
 /** Writes the office's file copy of a case: its details, and each step up to this entry with its time. */
 async function writeRecord(caseDetail: Case, entry: Entry, guide: Guide, title: string, now: Date, foot: string): Promise<Buffer> {
-  const pdf = new PdfDocument(await fonts(), { title, foot, at: now })
+  const pdf = new PdfDocument(await fonts(), { title, foot, at: now, voidNotice: findCorrectionNotice(caseDetail, entry) })
   pdf.title(title)
   pdf.right(`办件编号　${numberInParts(caseDetail.number)}`, small, 0)
   pdf.gap(8)

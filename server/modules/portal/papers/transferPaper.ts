@@ -3,12 +3,13 @@
  * TRF-RECEIPT.
  */
 import { numberInParts } from '#contract/core/cases'
-import { type Answers, isChosen, isMember, isPerson } from '#procedures'
+import { type Answers, correctionStep, isChosen, isMember, isPerson } from '#procedures'
 import { type Case, type Entry, finishPdf, formOf, type Guide, answersAtEntry } from './caseFormat.ts'
 import { fonts } from './fonts.ts'
 import { note, PdfDocument, small } from './pdfDocument.ts'
 import { formatDay } from './format.ts'
 import type { FullNameOf } from './signers.ts'
+import { findCorrectionNotice } from './voidNotice.ts'
 
 const textStyle = { size: 12, lead: 20 } as const
 const stampHeight = 20
@@ -27,7 +28,9 @@ function voidNotice(caseDetail: Case, entry: Entry): string {
   const next = later.find(({ step }) => step === 'issue')
   if (next !== undefined) return `本介绍信已作废，${formatDay(next.on)}重开为第${answerText(next.answers, 'letterNo')}号。`
   if (caseDetail.end === 'done') return '本介绍信已使用，仅供存档。'
-  return later.some(({ step }) => ['expire', 'refuse', 'cancel', 'lapse'].includes(step)) ? '本介绍信已失效，不能凭此转接。' : ''
+  // A voided lapse has no effect.
+  const steps = later.filter((_each, n) => later[n + 1]?.step !== correctionStep)
+  return steps.some(({ step }) => ['expire', 'refuse', 'cancel', 'lapse'].includes(step)) ? '本介绍信已失效，不能凭此转接。' : ''
 }
 
 function writeCutLine(pdf: PdfDocument, label: string): void {
@@ -115,7 +118,7 @@ function writeReceipt(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: G
   pdf.gap(8)
   pdf.paragraph(`${answerOf('issuer')}：`, undefined, 0)
   pdf.paragraph(
-    `${answerOf('member') || answerOf('person')}同志的党员组织关系已转达我处，本人于${formatDay(entry.on)}到${answerOf('newBranch')}报到，特此回复。`,
+    `${answerOf('member') || answerOf('person')}同志的党员组织关系已转达我处，本人于${formatDay(answerOf('receivedOn') || entry.on)}到${answerOf('newBranch')}报到，特此回复。`,
   )
   pdf.closing(fullNameOf(answerOf('committee') || caseDetail.office), `（盖章）${formatDay(entry.on)}`)
   pdf.paragraph(`经办人：${entry.by.zh}`, small, 0)
@@ -125,11 +128,17 @@ function writeReceipt(pdf: PdfDocument, caseDetail: Case, entry: Entry, guide: G
 /** @returns a function that renders this entry's document; undefined unless it is a transfer letter or receipt */
 export function findTransferPaperWriter(caseDetail: Case, entryId: string, guide: Guide, now: Date, fullNameOf: FullNameOf) {
   const entry = caseDetail.entries.find(({ id }) => id === entryId)
-  if (!['transfer', 'transfer-in'].includes(caseDetail.procedure) || entry === undefined || !['issue', 'arrive'].includes(entry.step))
+  if (
+    !['transfer', 'transfer-in'].includes(caseDetail.procedure) ||
+    entry === undefined ||
+    !['issue', 'arrive', correctionStep].includes(entry.step)
+  )
     return undefined
-  const title = entry.paper?.zh ?? ''
+  if (entry.paper === null) return undefined
+  const title = entry.paper.zh
   return async () => {
-    const pdf = new PdfDocument(await fonts(), { title, foot: `${caseDetail.words.zh}　${caseDetail.number}`, at: now })
+    const foot = `${caseDetail.words.zh}　${caseDetail.number}`
+    const pdf = new PdfDocument(await fonts(), { title, foot, at: now, voidNotice: findCorrectionNotice(caseDetail, entry) })
     if (entry.step === 'issue') writeLetter(pdf, caseDetail, entry, guide)
     else writeReceipt(pdf, caseDetail, entry, guide, fullNameOf)
     return { title, content: await finishPdf(pdf) }

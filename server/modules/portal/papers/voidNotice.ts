@@ -1,15 +1,26 @@
 /** Decides whether a document of a case has lost its effect. Certificates and transfer letters state their own validity. */
+import { correctionStep } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import type { Case, Entry } from './caseFormat.ts'
+import { formatDay } from './format.ts'
 
 /** By procedure, the states that end its documents although the case was neither withdrawn nor refused. */
 const lapsedStates: Readonly<Record<string, readonly string[]>> = { mandate: ['ENDING', 'RETURNING', 'ENDED'] }
+
+/** Returns the notice for a document whose step was corrected afterwards. */
+export function findCorrectionNotice({ entries }: Case, entry: Entry): string | undefined {
+  const next = entries[entries.indexOf(entry) + 1]
+  return next?.step === correctionStep && entry.step !== 'open' ? `${formatDay(next.on)}已作更正或撤销，本文书作废，仅供存档` : undefined
+}
 
 /**
  * Returns the notice for a document that was issued before its case was stopped, withdrawn or refused. The decision that ended the case
  * stays valid. So does the receipt of a refused case, which the applicant needs for an appeal.
  */
-export function findVoidNotice({ procedure, version, state, stateWords, end, entries }: Case, entry: Entry): string | undefined {
+export function findVoidNotice(caseDetail: Case, entry: Entry): string | undefined {
+  const { procedure, version, state, stateWords, end, entries } = caseDetail
+  const corrected = findCorrectionNotice(caseDetail, entry)
+  if (corrected !== undefined) return corrected
   const isReplaced = entry.step !== 'open' && entries.slice(entries.indexOf(entry) + 1).some(({ step }) => step === 'reissue')
   if (procedure === 'transfer-whole-out' && isReplaced) return '已申请重开，本文书已失效，仅供存档'
   if (procedure === 'transfer-whole-out' && entry.step === 'approve' && end === 'done') return '本介绍信已使用，仅供存档'

@@ -1,7 +1,7 @@
 /** Shows what another user has saved meanwhile in a gathering's plan or record, and merges it as the server merges an offline edit. */
 import type { ReactElement } from 'react'
 import { gatheringModes, segmentKinds } from '#contract/party-life/meetings'
-import { isReordered, merge, same, type Fields } from '#contract/portal/merge'
+import { type Fields, isReordered, merge, same } from '#contract/portal/merge'
 import { nameOfField, planned } from '#contract/portal/sync'
 import { type ConflictRow, ConflictTable } from '../../form/ConflictTable.tsx'
 import { translate } from '../../i18n.ts'

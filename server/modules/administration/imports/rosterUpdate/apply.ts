@@ -69,11 +69,24 @@ async function applyChange(ctx: Context, run: ImportRun, change: Change, value: 
   ctx.audit({ operation: 'members.transferMember', county: branch.county, subjectId: memberId, rows: 1 })
 }
 
+/** Notes the day that was used if the given one is before the member's previous change. */
+async function noteReplacedDay(ctx: Context, { memberId, on, notes }: Change): Promise<void> {
+  const used = await ctx.find(sql<{ on: string }>`
+    select c.on_day as "on" from members.member m join members.change c on c.county = m.county and c.member_id = m.id
+    where m.id = ${memberId} and c.entered_on = ${on} and c.recorded_at = platform.now()`)
+  if (used === undefined) return
+  notes.push({
+    zh: `所填日期早于此人的上一项变动，已按${used.on}登记`,
+    en: `The date is before the member’s previous change, so ${used.on} was used`,
+  })
+}
+
 /** Applies a change and notes the result in it. */
 async function tryChange(ctx: Context, run: ImportRun, change: Change, value?: UpdateRow): Promise<void> {
   try {
     await withSavepoint(ctx, (part) => applyChange(part, run, change, value))
     change.outcome = 'applied'
+    await noteReplacedDay(ctx, change)
   } catch (error) {
     if (isTransient(error)) throw error
     change.outcome = 'failed'

@@ -14,7 +14,7 @@ import {
 import { list, getCaseState } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { type CaseDetail, readCaseDetail } from '../caseDetail.ts'
-import { applyAutomaticStep } from './applyStep.ts'
+import { applyStepForDeparture } from './corrections.ts'
 import { confidentialCodes } from './mergers.ts'
 import { isActiveHandler } from './recipients.ts'
 import { isLivingPerson } from '../deathWarnings.ts'
@@ -42,7 +42,7 @@ const involvesDeceasedSql = (death: Death): RawBuilder<boolean> => sql`(t.county
   union select county, case_id from cases.turn where person_id = any(${death.ids}::uuid[]) and done_on is null)`
 
 /** Takes a case's `onDeath` step, if its state has one, and tells the offices that were working on it. */
-async function endCase(ctx: Context, services: Services, detail: CaseDetail): Promise<void> {
+async function endCase(ctx: Context, services: Services, detail: CaseDetail, deathId: string): Promise<void> {
   const { county, id, number, life, defined } = detail
   const [step] =
     Object.entries(defined.steps).find(([, { onDeath, from }]) => onDeath === true && list(from).includes(getCaseState(life))) ?? []
@@ -50,7 +50,7 @@ async function endCase(ctx: Context, services: Services, detail: CaseDetail): Pr
   const handlers = await ctx.query(sql<{ accountId: string; nodeId: string }>`
     select distinct on (p.account_id) p.account_id, p.node_id from cases.turn t join platform.post p on p.node_id = t.node_id
     where t.county = ${county} and t.case_id = ${id} and t.done_on is null and ${isActiveHandler}`)
-  await applyAutomaticStep(ctx, services, detail, step)
+  await applyStepForDeparture(ctx, services, detail, { step, causeId: deathId })
   const [{ zh, en }, suffix] = [defined.words, number.slice(-4)]
   await notify(
     ctx,
@@ -66,11 +66,16 @@ async function endCase(ctx: Context, services: Services, detail: CaseDetail): Pr
   )
 }
 
+/** Checks whether the death for which `addJobsAfterDeath` queued this job has been withdrawn since. An earlier release's job names none. */
+export const isDeathWithdrawn = async (ctx: Context, { deathId }: Record<string, unknown>): Promise<boolean> =>
+  deathId !== undefined && (await ctx.find(sql`select from persons.death where id = ${deathId}`)) === undefined
+
 export const applyDeathJob = (services: Services): Job => ({
   name: 'cases.applyDeath',
   async work(ctx, payload) {
-    const { county, id } = payload as { county: string; id: string }
-    await endCase(ctx, services, await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true))
+    const { county, id, deathId = id } = payload as { county: string; id: string; deathId?: string }
+    if (await isDeathWithdrawn(ctx, payload)) return
+    await endCase(ctx, services, await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true), deathId)
   },
 })
 
@@ -78,11 +83,16 @@ export const applyDeathJob = (services: Services): Job => ({
  * Adds a job for each of a dead person's cases. One that was opened after the death was recorded gets none: its office has seen the warning.
  * @param isAffected SQL condition on case `t`
  */
-export async function addJobsAfterDeath(ctx: Context, job: string, isAffected: RawBuilder<boolean>, { recordedOn }: Death): Promise<void> {
+export async function addJobsAfterDeath(
+  ctx: Context,
+  job: string,
+  isAffected: RawBuilder<boolean>,
+  { id, recordedOn }: Death,
+): Promise<void> {
   const cases = await ctx.query(
     sql<{ county: string; id: string }>`select county, id from cases.case t where ${isAffected} and opened_on <= ${recordedOn}`,
   )
-  for (const key of cases) await addJob(ctx, job, key)
+  for (const key of cases) await addJob(ctx, job, { ...key, deathId: id })
 }
 
 export const applicantReference: PersonReference = personReference(

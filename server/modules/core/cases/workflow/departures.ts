@@ -4,7 +4,7 @@ import { addJob, type Context, type Job, type RawBuilder, type Services, sql, ty
 import { list } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { getProcedureDefinition, readCaseDetail } from '../caseDetail.ts'
-import { applyAutomaticStep } from './applyStep.ts'
+import { applyStepForDeparture } from './corrections.ts'
 
 const listDependentProcedures = (formerOnly: boolean) =>
   procedures.flatMap(({ code, steps }) =>
@@ -28,22 +28,23 @@ interface DependentCase {
   version: number
   state: string
   field: string
+  memberId: string
   isFormer: boolean
 }
 
 /** Lists the departure steps that are due. @param filter a condition on case `k` and concerned member `c` */
-async function listDueSteps(ctx: Context, filter: RawBuilder<unknown>): Promise<{ county: string; id: string; step: string }[]> {
+async function listDueSteps(ctx: Context, filter: RawBuilder<unknown>): Promise<Record<'county' | 'id' | 'step' | 'memberId', string>[]> {
   const rows = await ctx.query(sql<DependentCase>`
-    select k.county, k.id, k.procedure, k.version, k.state, c.field, ${hasMembershipEnded} as is_former
+    select k.county, k.id, k.procedure, k.version, k.state, c.field, c.member_id, ${hasMembershipEnded} as is_former
     from cases.concerned c join cases.case k on k.county = c.county and k.id = c.case_id
     where ${filter} and k.closed_on is null and (${hasDeparted} or ${hasMembershipEnded})`)
-  return rows.flatMap(({ county, id, procedure, version, state, field, isFormer }) =>
+  return rows.flatMap(({ county, id, procedure, version, state, field, memberId, isFormer }) =>
     Object.entries(getProcedureDefinition(procedure, version).steps)
       .filter(
         ([, { onDeparture, onlyIfFormer = false, from }]) =>
           onDeparture === field && (isFormer || !onlyIfFormer) && list(from).includes(state),
       )
-      .map(([step]) => ({ county, id, step })),
+      .map(([step]) => ({ county, id, step, memberId })),
   )
 }
 
@@ -72,6 +73,6 @@ export const applyDepartureJob = (services: Services): Job => ({
     const isThisCase = sql`k.county = ${county} and k.id = ${id}`
     const detail = await readCaseDetail(ctx, services, isThisCase, true)
     const [due] = await listDueSteps(ctx, isThisCase)
-    if (due !== undefined) await applyAutomaticStep(ctx, services, detail, due.step)
+    if (due !== undefined) await applyStepForDeparture(ctx, services, detail, { step: due.step, causeId: due.memberId })
   },
 })

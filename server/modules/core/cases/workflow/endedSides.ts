@@ -1,6 +1,6 @@
 /** Takes the steps marked `onSideEnd`, so that no office keeps a booking or a wish for a closed account or a dissolved organisation. */
 import { randomUUID } from 'node:crypto'
-import { addJob, nodeReference, sql, type Context, type Job, type LocalizedText, type Reference, type Services } from '#platform'
+import { addJob, type Context, type Job, type LocalizedText, nodeReference, type Reference, type Services, sql } from '#platform'
 import { isOffice, list, validateStep } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { dayOf } from '#rules'

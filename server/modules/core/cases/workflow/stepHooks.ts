@@ -14,6 +14,8 @@ interface OpeningContext {
   /** True if an office entered the case, false if the applicant submitted it. */
   atOffice: boolean
   on: string
+  /** The caller wants a date refused that could not be stored as entered. */
+  strictDates?: boolean | undefined
 }
 
 export interface StepHooks {
@@ -52,6 +54,10 @@ export interface StepHooks {
   warnings?(ctx: Context, detail: CaseDetail, isApplicant: boolean): Promise<LocalizedText[]>
   /** Like `warnings`, for a booking that its register entry no longer allows. The user who booked is also notified. */
   bookingWarnings?(ctx: Context, detail: CaseDetail): Promise<LocalizedText[]>
+  /** Returns why the ledger entry that this case made cannot be corrected. @param on the corrected day; undefined if the entry is voided */
+  findCorrectionObstacle?(ctx: Context, detail: CaseDetail, on: string | undefined): Promise<LocalizedText | undefined>
+  /** Returns why this closed case cannot go on, such as a newer case about the same member. */
+  findReopeningObstacle?(ctx: Context, detail: CaseDetail): Promise<LocalizedText | undefined>
   erased(ctx: Context, detail: Pick<CaseDetail, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>
 }
 

@@ -4,7 +4,7 @@ import { dayOf } from '#rules'
 import { recordMemberChange } from '../ledger.ts'
 import { normalizeMemberName } from '../list.ts'
 import { encryptPersonalNumbers, parseIdentityNumber } from '../personalNumbers.ts'
-import { assertIdentityNumberFree } from '../write.ts'
+import { assertIdentityNumberFree } from '../uniqueIdentity.ts'
 import { recordMemberEvent } from './apply.ts'
 import type { StoredMember } from './stored.ts'
 

@@ -1,0 +1,208 @@
+/** Applies a planned correction to the member's record, affiliations and ledger, and to what followed from the change. */
+import { randomUUID } from 'node:crypto'
+import { endSeats } from '#modules/directory/organisations'
+import {
+  addJob,
+  type Context,
+  describeConsequences,
+  type Job,
+  listPostHolders,
+  markConsequencesUndone,
+  movePosts,
+  type Node,
+  notifyAll,
+  type Services,
+  sql,
+  undoConsequences,
+  update,
+} from '#platform'
+import { dayOf } from '#rules'
+import { deleteStay, endStay, moveStayStart, setAffiliation } from '../affiliation.ts'
+import { withTreeScope } from '../branchScope.ts'
+import { assertNoSecondRecord, memberCountDelta, saveStatus } from '../change.ts'
+import { fitDay } from '../departureDay.ts'
+import { amendLedgerEntry, recordStageEnd, undoStageEnd, type Voiding, voidLedgerEntries } from '../ledger.ts'
+import { hasActiveRecord, loadMemberAccounts, syncMembershipPosts } from '../membership.ts'
+import { endBranchOffices } from '../offices.ts'
+import { encryptPersonalNumbers } from '../personalNumbers.ts'
+import { recountBranch } from '../tallies.ts'
+import { entriesOf, isMove } from './changes.ts'
+import { joinSentences, summarize } from './effects.ts'
+import type { Plan } from './plan.ts'
+import { followRecord, restoreGroup, stayAt, undoDeparture } from './stays.ts'
+
+export interface Correction extends Voiding {
+  /** The data that was erased when the member left the province. */
+  erased?: { identityNumber: string; phone: string | null; address: string } | undefined
+}
+
+/** The record was a double entry, or belongs in another branch. Like that of a person who applies again, it gives up its numbers. */
+async function voidRegistration(ctx: Context, services: Services, { member, status, home }: Plan): Promise<void> {
+  const { county, memberId } = member
+  const after = { ...member, ...status }
+  await ctx.query(sql`delete from members.affiliation where county = ${county} and member_id = ${memberId}`)
+  await saveStatus(ctx, home, memberId, after)
+  await syncMembershipPosts(ctx, services, home, memberId, after, await loadMemberAccounts(ctx, services, memberId), false)
+  await ctx.query(
+    sql`update members.member set former_sealed = identity_sealed, group_id = null where county = ${county} and id = ${memberId}`,
+  )
+  const { identityMasked: _masked, ...placeholders } = encryptPersonalNumbers(services.secrets, randomUUID(), null)
+  await ctx.query(update('members.member', { county, id: memberId }, placeholders))
+  await ctx.query(sql`update platform.account set subject_id = null where subject_id = ${memberId}`)
+}
+
+/** Closes the gap between a departure and the change that took it back. */
+async function voidPair(ctx: Context, { change: { entry, arrival } }: Plan, until: string): Promise<void> {
+  if (arrival !== undefined) await deleteStay(ctx, arrival, arrival.on, until)
+  await undoDeparture(ctx, entry, until)
+}
+
+async function voidStatusChange(
+  ctx: Context,
+  services: Services,
+  { member, change: { entry }, status, branch, home }: Plan,
+): Promise<void> {
+  const { county, memberId } = member
+  const after = { ...member, ...status }
+  if (member.stage === 'FORMER' && after.stage !== 'FORMER') await assertNoSecondRecord(ctx, county, memberId)
+  if (hasActiveRecord(member) && !hasActiveRecord(after)) await deleteStay(ctx, entry, entry.on)
+  if (!hasActiveRecord(member) && hasActiveRecord(after)) {
+    await undoDeparture(ctx, entry)
+    await followRecord(ctx, entry, branch, home)
+    await restoreGroup(ctx, member)
+  }
+  if (status.stage !== undefined) await undoStageEnd(ctx, member, status.stage)
+  await saveStatus(ctx, home, memberId, after)
+  if (memberCountDelta(member, after) !== 0)
+    await syncMembershipPosts(ctx, services, home, memberId, after, await loadMemberAccounts(ctx, services, memberId))
+}
+
+/** Brings the record back from the other branch. Offices that the member got there end. */
+async function returnFromBranch(ctx: Context, { member: { memberId }, change: { entry, arrival }, branch, home }: Plan): Promise<void> {
+  const today = dayOf(ctx.now)
+  if (arrival !== undefined) await deleteStay(ctx, arrival, arrival.on)
+  await ctx.query(
+    sql`select members.rehome(${home.county}, ${[memberId]}::uuid[], ${branch.county}, ${branch.id}, ${branch.path}, ${today})`,
+  )
+  await endBranchOffices(ctx, home.id, [memberId])
+  await endSeats(ctx, [memberId], home.path, branch.path, today)
+  await movePosts(ctx, [memberId], 'MEMBER', home.id, branch.id, today)
+  await recountBranch(ctx, home.county, home.id, home.path)
+  const data = { from: home.id, fromCounty: home.county, on: entry.on, outside: false, settles: false }
+  ctx.emit({ type: 'members.member.transferred', county: branch.county, nodeId: branch.id, path: branch.path, subjectId: memberId, data })
+}
+
+async function voidMove(ctx: Context, services: Services, plan: Plan, { erased }: Correction): Promise<void> {
+  const { member, change, branch } = plan
+  const { memberId } = member
+  if (erased === undefined) await returnFromBranch(ctx, plan)
+  else {
+    await ctx.query(sql`select members.restore_stub(${member.county}, ${memberId})`)
+    const numbers = encryptPersonalNumbers(services.secrets, erased.identityNumber, erased.phone)
+    await ctx.query(update('members.member', { county: member.county, id: memberId }, { ...numbers, address: erased.address }))
+  }
+  await undoDeparture(ctx, change.entry)
+  await restoreGroup(ctx, stayAt(branch, memberId), change.entry.replaced?.groupId)
+  await saveStatus(ctx, branch, memberId, member)
+}
+
+async function amendMove(ctx: Context, { member, change }: Plan, on: string, voiding: Voiding): Promise<void> {
+  const { entry, arrival } = change
+  // The stay in the new branch is open, so the old one is only lengthened or shortened.
+  await undoDeparture(ctx, entry, on > entry.on ? on : entry.on)
+  const ownIds = entriesOf(change).map(({ id }) => id)
+  const { registration } = await fitDay(ctx, entry, { kind: 'move', on, joinedOn: member.joinedOn }, ownIds)
+  await endStay(ctx, entry, on)
+  await amendLedgerEntry(ctx, entry, { ...entry, on, replaced: { ...entry.replaced, registration } }, voiding)
+  if (arrival === undefined) return
+  await moveStayStart(ctx, arrival, arrival.on, on)
+  await amendLedgerEntry(ctx, arrival, { ...arrival, on }, voiding)
+}
+
+async function amendStatusChange(ctx: Context, plan: Plan, on: string, voiding: Voiding): Promise<void> {
+  const { member, change, status, branch, home } = plan
+  const { entry, earlierStatus } = change
+  const wasActive = hasActiveRecord({ ...member, ...earlierStatus })
+  const amended = { ...entry, on }
+  if (!wasActive && hasActiveRecord(member)) await moveStayStart(ctx, entry, entry.on, on)
+  if (wasActive && !hasActiveRecord(member)) {
+    await undoDeparture(ctx, entry)
+    const stay = stayAt(await followRecord(ctx, entry, branch, home, on), member.memberId)
+    const { organisationId, registration } = await fitDay(ctx, stay, { kind: 'end', on, joinedOn: member.joinedOn }, [entry.id])
+    await setAffiliation(ctx, member.county, member.memberId, null, on)
+    Object.assign(amended, { organisationId, replaced: { status: earlierStatus, registration } })
+  }
+  if (earlierStatus.stage !== undefined) {
+    await undoStageEnd(ctx, member, earlierStatus.stage)
+    await recordStageEnd(ctx, { ...member, on }, earlierStatus.stage, member.stage)
+  }
+  await amendLedgerEntry(ctx, entry, amended, voiding)
+  await saveStatus(ctx, home, member.memberId, { ...member, ...status })
+}
+
+async function correctRecord(ctx: Context, services: Services, plan: Plan, correction: Correction): Promise<void> {
+  const { change, counterChange, on } = plan
+  if (on !== undefined) return (isMove(change) ? amendMove : amendStatusChange)(ctx, plan, on, correction)
+  await voidLedgerEntries(ctx, [...entriesOf(change), ...(counterChange ? entriesOf(counterChange) : [])], correction)
+  if (change.isRegistration) return voidRegistration(ctx, services, plan)
+  if (counterChange !== undefined) return voidPair(ctx, plan, counterChange.entry.on)
+  return isMove(change) ? voidMove(ctx, services, plan, correction) : voidStatusChange(ctx, services, plan)
+}
+
+/** Tells the member and the officers of both branches, who were told of the change. */
+async function notifyOfCorrection(
+  ctx: Context,
+  plan: Plan,
+  accounts: readonly string[],
+  branches: readonly Node[],
+  { correctionId }: Voiding,
+) {
+  const title = {
+    zh: `${plan.member.name}的一项变动记录已${plan.on === undefined ? '撤销' : '更正'}`,
+    en: `A change for ${plan.member.name} was ${plan.on === undefined ? 'voided' : 'corrected'}`,
+  }
+  const notice = { kind: 'members.corrected', title, once: `members.corrected:${correctionId}` }
+  await notifyAll(ctx, accounts, {
+    ...notice,
+    body: joinSentences([summarize(plan), ...describeConsequences(ctx, plan.consequences, 'subject')]),
+    because: { zh: '涉及您的个人信息。', en: 'This concerns your record.' },
+    href: '/me',
+  })
+  for (const { id, name } of branches) {
+    const officers = await listPostHolders(ctx, id, ['BRANCH_SECRETARY', 'RECORDER'])
+    await notifyAll(
+      ctx,
+      officers.filter((officer) => officer !== ctx.account.id && !accounts.includes(officer)),
+      { ...notice, body: summarize(plan), because: { zh: `您负责${name}。`, en: `You manage ${name}.` }, href: '/member-changes' },
+    )
+  }
+}
+
+/** Applies a plan that has no obstacle. The caller must have locked the member and obtained any approval. */
+export const applyCorrection = (outer: Context, services: Services, plan: Plan, correction: Correction): Promise<void> =>
+  withTreeScope(outer, async (ctx) => {
+    const { member, change, on = change.entry.on, consequences } = plan
+    const { memberId } = member
+    const { accounts } = await loadMemberAccounts(ctx, services, memberId)
+    await correctRecord(ctx, services, plan, correction)
+    await plan.sourceCase?.correct(ctx, correction.reason)
+    const ids = consequences.map(({ id }) => id)
+    await markConsequencesUndone(ctx, ids)
+    if (ids.length > 0) await addJob(ctx, 'members.undoConsequences', { memberId, ids })
+    const branches = [...new Map([plan.branch, plan.otherBranch ?? plan.home, plan.home].map((node) => [node.id, node])).values()]
+    const data = { since: on < change.entry.on ? on : change.entry.on }
+    for (const branch of branches) ctx.happened('members.member.corrected', branch, memberId, { data })
+    await notifyOfCorrection(ctx, plan, accounts, branches, correction)
+    ctx.after(() => services.forget())
+  })
+
+/** Restores what a voided change had ended. Its event then applies the departure that remains, if only the day was corrected. */
+export const undoConsequencesJob = (services: Services): Job => ({
+  name: 'members.undoConsequences',
+  async work(ctx, { memberId, ids }) {
+    await undoConsequences(ctx, services, ids as string[])
+    const member = await ctx.find(sql<{ county: string; nodeId: string; path: string; subjectId: string }>`
+      select county, organisation_id as node_id, path, id as subject_id from members.member where id = ${memberId}`)
+    if (member !== undefined) ctx.emit({ type: 'members.member.changed', ...member })
+  },
+})

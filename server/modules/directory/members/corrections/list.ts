@@ -1,0 +1,39 @@
+/** Lists a branch's or a member's changes together with the voided ones. */
+import type { z } from 'zod'
+import type { listMemberChanges, MemberChange } from '#contract/directory/memberChanges'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
+import { nameOf } from '#modules/directory/organisations'
+import { type Context, type Node, pageByOffset, Scope, sql } from '#platform'
+import { hasOwnDay } from './plan.ts'
+
+type Row = Omit<z.output<typeof MemberChange>, 'canAmend'> & { otherId: string | null }
+
+const dayOfMoment = (column: string) => sql`(${sql.ref(column)} at time zone 'Asia/Shanghai')::date`
+const sharedColumns = sql`county, id, member_id, organisation_id, kind, on_day, paper, other_id, recorded_at, place`
+
+/** A branch's list also has the entries of former members whose records a merger has brought. */
+export async function listChanges(
+  ctx: Context,
+  { id, county, path }: Node,
+  { q, memberId, changeId, ...paging }: QueryOf<typeof listMemberChanges>,
+): Promise<ReturnsOf<typeof listMemberChanges>> {
+  const { clause, toPage } = pageByOffset(paging)
+  const isListed =
+    memberId === undefined
+      ? sql`(organisation_id = ${id} or member_id = any(array(
+          select id from members.member where county = ${county} and organisation_id = ${id} and membership in ('SUSPENDED', 'TERMINATED'))))`
+      : sql`member_id = (select id from members.member where county = ${county} and id = ${memberId} and ${new Scope(path).covers(sql`path`)})`
+  const isWanted = sql`county = ${county} and ${isListed} ${changeId === undefined ? sql`` : sql`and id = ${changeId}`}`
+  const rows = await ctx.query(sql<Row>`
+    select c.id, c.member_id, m.name, c.kind, c.on_day as "on", c.entered_on, c.paper, c.other_id, ${nameOf(sql`c.other_id`)} as other_name,
+      ${dayOfMoment('c.recorded_at')} as recorded_on, c.voided
+    from (
+      select ${sharedColumns}, entered_on, null::jsonb as voided, null::timestamptz as voided_at from members.change where ${isWanted}
+      union all
+      select ${sharedColumns}, null,
+        jsonb_build_object('on', ${dayOfMoment('voided_at')}, 'byName', by_name, 'reason', reason, 'amendedTo', amended_to), voided_at
+      from members.voided_change where ${isWanted}) c,
+      members.name_in_ledger(c.county, c.member_id, c.organisation_id) m(name)
+    where strpos(m.name, ${q}) > 0 order by c.place desc, c.voided_at desc ${clause}`)
+  return toPage(rows.map(({ otherId, ...row }) => ({ ...row, canAmend: row.voided === null && hasOwnDay({ kind: row.kind, otherId }) })))
+}

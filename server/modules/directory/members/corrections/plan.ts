@@ -1,0 +1,219 @@
+/** Works out what voiding or amending a change would do, or why it is impossible. The preview and the correction use the same plan. */
+import { memberChanges } from '#contract/directory/members'
+import { findNode } from '#modules/directory/organisations'
+import {
+  type Consequence,
+  consequenceHook,
+  type Context,
+  defineSingleHook,
+  DomainError,
+  listConsequences,
+  type LocalizedText,
+  type Node,
+  type Scope,
+  type Services,
+} from '#platform'
+import { dayOf, formatDayWithYear } from '#rules'
+import { withTreeScope } from '../branchScope.ts'
+import { findLocatedMember, type LocatedMember, type StatusValues } from '../currentStatus.ts'
+import { describeDayConflict, findDayConflict } from '../departureDay.ts'
+import { isWholesale, listLedgerEntries, type StoredEntry } from '../ledger.ts'
+import { cancelsOut, type Change, entriesOf, isMove, restsOn, toChanges } from './changes.ts'
+
+/** The case that decided an entry. */
+export interface SourceCase {
+  /** Why its procedure does not allow this correction, and the way forward. */
+  obstacle: LocalizedText | undefined
+  effect: LocalizedText
+  /** Records the correction in the case. */
+  correct: (ctx: Context, reason: string) => Promise<void>
+}
+
+/** Finds an entry's case. @param on the corrected day; undefined if the entry is voided */
+export const sourceCaseHook =
+  defineSingleHook<(ctx: Context, services: Services, entry: StoredEntry, on: string | undefined) => Promise<SourceCase | undefined>>(
+    'members.sourceCase',
+  )
+
+/** Returns why a member's registration cannot be voided, such as dues that they have paid. */
+export const registrationObstacleHook =
+  defineSingleHook<(ctx: Context, memberId: string) => Promise<LocalizedText | undefined>>('members.registrationObstacle')
+
+export interface Plan {
+  member: LocatedMember
+  change: Change
+  /** The corrected day; undefined if the change is voided. */
+  on: string | undefined
+  /** A later change that only took this one back. It is voided too, and the member's status stays. */
+  counterChange: Change | undefined
+  /** The status fields that the correction sets. */
+  status: Partial<StatusValues>
+  /** The branch of the entry, the other branch of a transfer, and the branch that holds the member's record. */
+  branch: Node
+  otherBranch: Node | undefined
+  home: Node
+  sourceCase: SourceCase | undefined
+  consequences: Consequence[]
+  obstacle: LocalizedText | undefined
+  /** The obstacle is the corrected day. */
+  isDayImpossible: boolean
+}
+
+const say = (zh: string, en: string): LocalizedText => ({ zh, en })
+
+/** Checks whether an entry of this kind has a day of its own. The days of joining are fields of the member's record. */
+export const hasOwnDay = ({ kind, otherId }: Pick<StoredEntry, 'kind' | 'otherId'>): boolean =>
+  kind === 'MOVED_IN' ? otherId !== null : !['REGISTERED', 'ADMITTED', 'MADE_FULL', 'CORRECTED'].includes(kind)
+
+/** Finds why a change of this kind is not corrected here. */
+function findKindObstacle({ change, on }: Plan): LocalizedText | undefined {
+  const { entry, earlierStatus, isRegistration } = change
+  if (isWholesale(entry))
+    return say(
+      '该党员随党组织合并、拆分或整建制转接而转移，不能单独更正。个别党员去向有误的，请办理转接。',
+      'The member moved with their branch, so this entry cannot be corrected alone. Transfer them to the right branch.',
+    )
+  if (entry.paper === '流动党员登记')
+    return say(
+      '该记录来自流动党员登记，请在“流动党员”中更新联系情况。',
+      'This entry comes from a floating registration. Update it under “Floating members”.',
+    )
+  if (on === undefined ? !isRegistration && !isMove(change) && Object.keys(earlierStatus).length === 0 : !hasOwnDay(entry))
+    return say('该项内容请在党员信息中直接修改，并填写更正原因。', 'Edit this in the member’s record, and give a reason.')
+  return undefined
+}
+
+/** Names a later change, unless it was made outside the caller's scope. */
+async function describeLaterChange(ctx: Context, scope: Scope, { entry }: Change): Promise<LocalizedText> {
+  const branch = await findNode(ctx, entry.organisationId)
+  if (branch === undefined || !scope.contains(branch.path))
+    return say(
+      '该党员此后在其他支部还有变动。请联系上级党组织，先撤销其后的变动。',
+      'The member has a later change in another branch. Ask the superior organisation to void that first.',
+    )
+  const [day, { zh, en }] = [formatDayWithYear(entry.on), memberChanges.words[entry.kind]]
+  if (isWholesale(entry))
+    return say(
+      `该党员已于${day.zh}随党组织转移，此前的变动不能再撤销或更正。请按现状办理转接，或在党员信息中更正党籍状态。`,
+      `The member moved with their branch on ${day.en}, so earlier changes are final. Transfer them, or correct their status in their record.`,
+    )
+  return say(
+    `此后还有${day.zh}的“${zh}”记录。请先撤销该记录，办完本项后再重新登记。`,
+    `The later entry “${en}” of ${day.en} rests on this one. Void it first, and enter it again afterwards.`,
+  )
+}
+
+/** Finds why the branches no longer allow the correction. */
+function findBranchObstacle({ change, counterChange, on, branch, home, member }: Plan, scope: Scope): LocalizedText | undefined {
+  if (counterChange !== undefined && !change.isRegistration) return undefined
+  if (isMove(change))
+    return branch.ended
+      ? say(
+          `${branch.name}已撤销或合并，无法转回。请重新办理转接，转至其应在的支部。`,
+          `${branch.name} no longer exists. Transfer the member to the branch where they belong.`,
+        )
+      : undefined
+  if (member.hasLeftProvince || !scope.contains(home.path) || (on !== undefined && home.county !== branch.county))
+    return say('该党员已转出，请由其现所在党组织办理。', 'The member has been transferred. Their current organisation must handle this.')
+  if (home.ended && on === undefined && !change.isRegistration)
+    return say(
+      `${home.name}已撤销。请上级党组织先在党员信息中将其转至现有支部，再撤销本项。`,
+      `${home.name} has been dissolved. The superior organisation must first transfer the record to an active branch.`,
+    )
+  return undefined
+}
+
+/** Finds why the corrected day is impossible. @param earlier the member's changes before this one */
+function findDayObstacle({ change, member, on }: Plan, earlier: readonly Change[], today: string): LocalizedText | undefined {
+  const { entry } = change
+  if (on === undefined) return undefined
+  if (on === entry.on && entry.enteredOn === null)
+    return say('所填日期与原日期相同，请填写正确日期。', 'This is the recorded date. Enter the right one.')
+  if (on > today) return say('日期不能晚于今天。', 'The date cannot be in the future.')
+  if (entry.gain !== 0 && on < (member.joinedOn ?? ''))
+    return say('该日期早于入党日期，请核对年份。', 'This is before the joining date. Check the year.')
+  // A registration that this change moved back has no stated day either.
+  const entries = earlier
+    .flatMap(entriesOf)
+    .map((each) => (each.kind === 'REGISTERED' && entry.replaced?.registration !== undefined ? { ...each, isAssumed: true } : each))
+  const kind = isMove(change) ? 'move' : entry.gain > 0 ? 'arrival' : 'end'
+  const conflict =
+    isMove(change) || 'membership' in change.earlierStatus
+      ? findDayConflict(entries, { kind, on, joinedOn: member.joinedOn })
+      : earlier.findLast((each) => each.entry.on > on && restsOn(change, each))?.entry
+  if (conflict === undefined) return undefined
+  const { zh, en } = describeDayConflict(member.name, conflict)
+  return say(`${zh}。请核对日期，或先更正该记录。`, `${en}. Check it, or correct that entry first.`)
+}
+
+/** Returns the status fields that a correction sets. */
+function getCorrectedStatus({ entry, earlierStatus, isRegistration }: Change, on: string | undefined): Partial<StatusValues> {
+  if (on !== undefined) return entry.kind === 'LOST_CONTACT' ? { lostContactSince: on } : {}
+  return isRegistration ? { stage: 'FORMER', membership: 'TERMINATED' } : earlierStatus
+}
+
+async function getNode(ctx: Context, id: string): Promise<Node> {
+  const node = await findNode(ctx, id)
+  if (node === undefined) throw new DomainError('NOT_FOUND')
+  return node
+}
+
+/** Chooses the change to correct, or none. */
+type Chooser = (changes: readonly Change[]) => Change | undefined
+
+async function buildPlan(ctx: Context, services: Services, scope: Scope, memberId: string, choose: Chooser, on?: string) {
+  const member = await findLocatedMember(ctx, memberId)
+  if (member === undefined) return undefined
+  const changes = toChanges(await listLedgerEntries(ctx, [member.county, ...member.formerCounties], memberId), member)
+  const change = choose(changes)
+  if (change === undefined) return undefined
+  const { entry, arrival } = change
+  const [next, ...others] = changes.slice(changes.indexOf(change) + 1).filter((later) => restsOn(later, change))
+  const isPair = on === undefined && next !== undefined && cancelsOut(change, next) && !(change.isRegistration && others.length > 0)
+  const counterChange = isPair ? next : undefined
+  const isLast = others.length === 0 && !change.isRegistration
+  const recorded = isLast ? await listConsequences(ctx, memberId, entry.recordedAt, next?.entry.recordedAt ?? null) : []
+  const changesRoster = isMove(change) || 'membership' in change.earlierStatus
+  const plan: Plan = {
+    member,
+    change,
+    on,
+    counterChange,
+    status: isPair && !change.isRegistration ? {} : getCorrectedStatus(change, on),
+    branch: await getNode(ctx, entry.organisationId),
+    otherBranch: arrival && (await getNode(ctx, arrival.organisationId)),
+    home: await getNode(ctx, member.organisationId),
+    sourceCase: await ctx.hooks.find(sourceCaseHook)?.(ctx, services, entry, on),
+    consequences: recorded.filter(({ kind }) => changesRoster && (on === undefined || ctx.hooks.find(consequenceHook, kind)?.dependsOnDay)),
+    obstacle: undefined,
+    isDayImpossible: false,
+  }
+  const obstacle =
+    plan.sourceCase?.obstacle ??
+    findKindObstacle(plan) ??
+    (next === undefined || isPair ? undefined : await describeLaterChange(ctx, scope, others.at(-1) ?? next)) ??
+    findBranchObstacle(plan, scope) ??
+    (change.isRegistration ? await ctx.hooks.find(registrationObstacleHook)?.(ctx, memberId) : undefined)
+  const dayObstacle = obstacle ? undefined : findDayObstacle(plan, changes.slice(0, changes.indexOf(change)), dayOf(ctx.now))
+  return { ...plan, obstacle: obstacle ?? dayObstacle, isDayImpossible: dayObstacle !== undefined }
+}
+
+/**
+ * Plans the correction of one of a member's changes. The caller must have checked that the user may see it.
+ * @param on the corrected day; undefined to void the change
+ * @returns undefined if `choose` picks none
+ */
+export const planCorrection = (
+  ctx: Context,
+  services: Services,
+  memberId: string,
+  choose: Chooser,
+  on?: string,
+): Promise<Plan | undefined> => withTreeScope(ctx, (treeCtx) => buildPlan(treeCtx, services, ctx.scope, memberId, choose, on))
+
+/** Plans voiding the death that ended a membership. Returns undefined if it ended otherwise, or if that entry cannot be voided. */
+export async function planWrongDeath(ctx: Context, services: Services, memberId: string): Promise<Plan | undefined> {
+  if (ctx.caller.post === null) return undefined
+  const plan = await planCorrection(ctx, services, memberId, (changes) => changes.findLast(({ entry }) => entry.kind === 'DIED'))
+  return plan?.obstacle === undefined && plan?.counterChange === undefined ? plan : undefined
+}

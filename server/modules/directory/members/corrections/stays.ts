@@ -1,0 +1,67 @@
+/** Repairs a member's affiliations when one of their changes is voided or amended. */
+import { findNode } from '#modules/directory/organisations'
+import { type Context, type Node, sql } from '#platform'
+import { dayOf } from '#rules'
+import { continueStay, endStay, setAffiliation, startStay, type Stay } from '../affiliation.ts'
+import { setRegistrationDay } from '../departureDay.ts'
+import { recordMemberChange, restructuringPapers, type StoredEntry } from '../ledger.ts'
+
+export const stayAt = ({ county, id }: Node, memberId: string): Stay => ({ county, memberId, organisationId: id })
+
+/**
+ * Continues the stay that an entry ended, and gives a registration back the day that it had before.
+ * @param until the day on which the member's next stay in that branch began, if there is one
+ */
+export async function undoDeparture(ctx: Context, entry: StoredEntry, until: string | null = null): Promise<void> {
+  await continueStay(ctx, entry, entry.on, until)
+  const registration = entry.replaced?.registration
+  if (registration !== undefined) await setRegistrationDay(ctx, entry, registration)
+}
+
+interface Restructuring {
+  kind: 'MERGE' | 'SPLIT'
+  otherId: string
+  effectiveOn: string
+}
+
+/**
+ * Makes the transfers that a member missed while off the roster: a merger or split moved only their record.
+ * @param entry the departure that was just undone
+ * @param home the branch that holds the record now
+ * @param until the last day to consider
+ * @returns the branch on that day
+ */
+export async function followRecord(ctx: Context, entry: StoredEntry, branch: Node, home: Node, until = dayOf(ctx.now)): Promise<Node> {
+  const { memberId } = entry
+  let from = branch
+  while (from.id !== home.id) {
+    const step = await ctx.find(sql<Restructuring>`
+      select kind, other_id, effective_on from organisations.change
+      where organisation_id = ${from.id} and (kind = 'MERGE' or (kind = 'SPLIT' and other_id = ${home.id})) order by kind desc limit 1`)
+    const on = step?.effectiveOn ?? dayOf(ctx.now)
+    if (on > until) break
+    const to = (step && (await findNode(ctx, step.otherId))) ?? home
+    // A member who arrived after a backdated merger moves on their day of arrival, as in the merger itself.
+    const { day: since } = await ctx.get(sql<{ day: string }>`
+      select greatest(${on}::date, max(on_day)) as day from members.change
+      where member_id = ${memberId} and county = ${from.county} and id <> ${entry.id} and (gain <> 0 or kind = 'MOVED_IN')`)
+    const move = { on: since, paper: step === undefined ? '' : restructuringPapers[step.kind === 'MERGE' ? 'merged' : 'split'] }
+    await endStay(ctx, stayAt(from, memberId), since)
+    await startStay(ctx, stayAt(to, memberId), since)
+    await recordMemberChange(ctx, { ...stayAt(from, memberId), ...move, kind: 'MOVED_OUT', gain: entry.gain, otherId: to.id })
+    await recordMemberChange(ctx, { ...stayAt(to, memberId), ...move, kind: 'MOVED_IN', gain: -entry.gain, otherId: from.id })
+    from = to
+  }
+  return from
+}
+
+/** Puts a member back into their group, unless it has been dissolved. @param groupId default: that of their current affiliation */
+export async function restoreGroup(ctx: Context, { county, memberId, organisationId }: Stay, groupId?: string | null): Promise<void> {
+  const current = await ctx.find(sql<{ groupId: string | null }>`
+    select group_id from members.affiliation where county = ${county} and member_id = ${memberId} and valid_to is null`)
+  const wanted = groupId === undefined ? current?.groupId : groupId
+  const group = typeof wanted === 'string' ? await findNode(ctx, wanted) : undefined
+  const place = { organisationId, groupId: group?.ended === false && group.parentId === organisationId ? group.id : null }
+  await setAffiliation(ctx, county, memberId, place, dayOf(ctx.now))
+  await ctx.query(sql`update members.member set group_id = ${place.groupId} where county = ${county} and id = ${memberId}`)
+}
