@@ -38,7 +38,7 @@ export const listMemberChanges = operation({
   summary: { zh: '查询党员变动记录（含已撤销的）', en: 'List member changes, including voided ones' },
   access,
   params: idParams('organisationId'),
-  /** Lists the branch's own entries, last entered first. With `memberId`, it lists that member's entries in the county instead. */
+  /** Lists the branch's own entries, last entered first. With `memberId` or `changeId`, it lists that member's entries in the county instead. */
   query: PageQuery.extend({ q: text(40).default(''), memberId: Id.optional(), changeId: Id.optional() }),
   returns: page(MemberChange),
 })

@@ -95,8 +95,8 @@ interface UndoableUpdateOptions extends Pick<ConsequenceKind, 'describe' | 'depe
 export interface UndoableUpdate {
   /** For `Module.hooks`. */
   hook: HookImplementation
-  /** Updates the rows `t`. @param from relations, among them `d` with the cause as `member_id` */
-  run: (ctx: Context, update: Record<'set' | 'from' | 'where', RawBuilder<unknown>>) => Promise<unknown>
+  /** Updates the rows `t`. Each part is SQL, and `causeId` names a column of `from`. */
+  run: (ctx: Context, update: Record<'set' | 'from' | 'where' | 'causeId', RawBuilder<unknown>>) => Promise<unknown>
 }
 
 const valuesOf = (row: string, columns: readonly string[]) =>
@@ -110,13 +110,13 @@ export function defineUndoableUpdate(options: UndoableUpdateOptions): UndoableUp
   const [kind, table] = [suffix === undefined ? name : `${name}.${suffix}`, sql.table(name)]
   const assignments = columns.map((column) => sql`${sql.ref(column)} = ${sql.ref(`earlier.${column}`)}`)
   return {
-    run: (ctx, { set, from, where }) =>
+    run: (ctx, { set, from, where, causeId }) =>
       ctx.query(sql`
         with changed as (
           update ${table} t set ${set} from ${table} earlier, ${from} where ${isSameRow('earlier', key)} and ${where}
-          returning d.member_id, ${valuesOf('t', key)} as record, ${valuesOf('earlier', columns)} as before, ${valuesOf('t', columns)} as after)
+          returning ${causeId} as cause_id, ${valuesOf('t', key)} as record, ${valuesOf('earlier', columns)} as before, ${valuesOf('t', columns)} as after)
         insert into platform.consequence (cause_id, kind, record, before, after)
-        select member_id, ${kind}, record, before, after from changed where before <> after`),
+        select cause_id, ${kind}, record, before, after from changed where before <> after`),
     hook: consequenceHook.implement(kind, {
       ...described,
       undo: (ctx, { id }) =>

@@ -150,13 +150,19 @@ class Prefecture {
       rosters: await Promise.all(
         days.flatMap((day) =>
           branches.map(
-            async (name) => `${day} ${name} ${(await rosterOf(ctx, this.node(name), { day })).map((member) => member.name).join()}`,
+            async (name) =>
+              `${day} ${name} ${(await rosterOf(ctx, this.node(name), { day }))
+                .map((member) => member.name)
+                .toSorted()
+                .join()}`,
           ),
         ),
       ),
       accounts: await Promise.all(
         branches.map(async (at) =>
-          (await listBranchAccounts(ctx, this.node(at))).map(({ name, months, paidUntil }) => ({ at, name, months, paidUntil })),
+          (await listBranchAccounts(ctx, this.node(at)))
+            .map(({ name, months, paidUntil }) => ({ at, name, months, paidUntil }))
+            .toSorted((a, b) => (a.name < b.name ? -1 : 1)),
         ),
       ),
     }))
@@ -316,7 +322,7 @@ class CorrectionSimulation {
     if (merges) {
       for (const copy of this.both) await copy.merge()
       this.isMerged = true
-      for (const person of this.people) if (person.at === mergedBranch) person.at = successor
+      for (const person of this.people) if (person.at === mergedBranch) Object.assign(person, { at: successor, since: this.today })
     }
     for (const person of merges ? [] : this.people) {
       const { name, at } = person

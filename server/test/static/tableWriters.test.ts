@@ -29,6 +29,7 @@ const foreignWriters: Writers = {
     'administration/activation/activate.ts': 'activates an account',
     'administration/setup/initialise.ts': 'sets up the first administrators',
     'directory/members/applicants.ts': 'links an account to its member record',
+    'directory/members/corrections/apply.ts': 'unlinks a voided registration',
     'directory/members/transfer.ts': 'unlinks a member who leaves',
     'directory/persons/deaths.ts': 'withdraws a death that was recorded by mistake',
     'directory/persons/person.ts': 'links an account to its person record',
@@ -82,6 +83,8 @@ const recordWriters: Writers = {
     'directory/members/bulk/update.ts': 'corrects the identity number only, with the checks of saveMember',
     'directory/members/zoneCopy.ts': 'copies records that the extranet has checked',
     'directory/members/applicants.ts': 'ends an application or corrects its past stages',
+    'directory/members/corrections/apply.ts': 'gives up or restores the personal numbers',
+    'directory/members/corrections/stays.ts': 'sets the group only',
     'directory/members/groups.ts': 'sets the group only',
     'directory/members/ledger.ts': 'sets past stages only',
     'directory/members/mobility.ts': 'sets mobility only',
@@ -90,7 +93,7 @@ const recordWriters: Writers = {
 }
 
 const writePattern =
-  /(?:\b(?:insert\s+into|merge\s+into|update|delete\s+from|truncate(?:\s+table)?)\s+|\b(?:insert|put|save|update)\(\s*')([a-z]+\.[a-z_]+)/gi
+  /(?:\b(?:insert\s+into|merge\s+into|update|delete\s+from|truncate(?:\s+table)?)\s+|\b(?:insert|put|save|update)\(\s*'|defineUndoableUpdate\(\{\s*table: ')([a-z]+\.[a-z_]+)/gi
 const listWrittenTables = (source: string): string[] => [...new Set([...source.matchAll(writePattern)].map(([, table = '']) => table))]
 
 const modulesRoot = fileURLToPath(new URL('../../modules', import.meta.url))

@@ -42,7 +42,7 @@ const endedExperts = defineUndoableUpdate({
   describe: () => ({ zh: '恢复其在专家库中的登记。', en: 'Their entry in the register of experts is restored.' }),
 })
 
-const removedKind = 'assessments.appraisal'
+const removedKind = 'assessments.secretary'
 
 export const departureHooks = [
   endedExperts.hook,
@@ -61,6 +61,7 @@ export const appraisedMemberReference: PersonReference = personReference({
   run: async (ctx, { rows: departures }) => {
     const ownRoster = sql`select from members.member m where m.id = d.member_id and ${isOnRoster}`
     await endedExperts.run(ctx, {
+      causeId: sql`d.member_id`,
       set: sql`until_on = platform.today() - 1`,
       from: sql`${departures} d`,
       where: sql`t.register = 'experts' and t.latest and not t.gone and t.answers #>> '{member,memberId}' = d.member_id::text

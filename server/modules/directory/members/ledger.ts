@@ -81,9 +81,9 @@ export interface Voiding {
 const copyToHistory = (ctx: Context, entry: StoredEntry, id: string, { correctionId, reason }: Voiding, amendedTo: string | null) =>
   ctx.query(sql`
     insert into members.voided_change (county, id, member_id, organisation_id, on_day, kind, gain, other_id, paper, recorded_at, place,
-      correction_id, amended_to, reason, by_name)
+      correction_id, amended_to, reason, by_name, voided_at)
     select county, ${id}, member_id, organisation_id, on_day, kind, gain, other_id, paper, recorded_at, place,
-      ${correctionId}, ${amendedTo}, ${reason}, ${ctx.caller.account?.name ?? ''}
+      ${correctionId}, ${amendedTo}, ${reason}, ${ctx.caller.account?.name ?? ''}, ${ctx.now}
     from members.change where county = ${entry.county} and id = ${entry.id}`)
 
 /** Moves entries from the ledger to its history. Does not update the member's record. */

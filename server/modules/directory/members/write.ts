@@ -7,7 +7,6 @@ import {
   checkIdempotency,
   type Context,
   domainError,
-  DomainError,
   hashOf,
   type Node,
   save,

@@ -61,6 +61,7 @@ export const contactReference: PersonReference = personReference({
   policy: 'end',
   run: (ctx, { rows: departures }) =>
     removedContacts.run(ctx, {
+      causeId: sql`d.member_id`,
       set: sql`contact_id = null, contact_name = '', content_hash = '', version = t.version + 1`,
       from: sql`${departures} d, members.member away, floating.registration r`,
       where: sql`(t.county, t.id) = (r.county, r.id) and d.left_on is not null and r.county = d.county

@@ -71,6 +71,7 @@ export const exemptedMemberReference: PersonReference = personReference({
       where c.kind in ('MERGE', 'SPLIT') and (c.organisation_id, c.other_id, c.effective_on) = (t.organisation_id, m.organisation_id, d.left_on))
     on conflict do nothing`)
     await endedExemptions.run(ctx, {
+      causeId: sql`d.member_id`,
       set: sql`ended_on = d.left_on, version = t.version + 1`,
       from: sql`${departures} d`,
       where: isRunning,
@@ -84,6 +85,7 @@ export const chairReference: PersonReference = personReference({
   policy: 'end',
   run: (ctx, { rows: departures }) =>
     removedChairs.run(ctx, {
+      causeId: sql`d.member_id`,
       set: sql`host_id = null, version = t.version + 1`,
       from: sql`${departures} d`,
       where: sql`(t.county, t.organisation_id, t.host_id) = (d.county, d.organisation_id, d.member_id)

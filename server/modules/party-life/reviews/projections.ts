@@ -27,6 +27,7 @@ export const reviewedMemberReference: PersonReference = personReference({
   policy: 'end',
   run: (ctx, { rows: departures }) =>
     departedReviewees.run(ctx, {
+      causeId: sql`d.member_id`,
       set: sql`has_left = d.left_on is not null`,
       from: sql`${departures} d`,
       where: sql`(t.county, t.organisation_id, t.member_id) = (d.county, d.organisation_id, d.member_id) and ${isInOpenReview}`,

@@ -1,7 +1,9 @@
+import { getOrganisation } from '#contract/directory/organisations'
 import { Alert } from 'antd'
 import { genders, type MemberDate, signIns } from '#contract/directory/members'
 import { formatMonthOnly } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
@@ -21,6 +23,13 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
   // Contact details are not copied to the intranet.
   const hasContactDetails = useSession().me.zone !== 'intranet'
   const labels = useCodeWords()
+  // A former member's record can leave a dissolved branch, so that a wrong end of their membership can be voided.
+  const branch = useOperation(
+    getOrganisation,
+    { params: { organisationId: member.organisationId } },
+    { enabled: member.branchSince === null },
+  )
+  const isBranchDissolved = Boolean(branch.data?.dissolvedOn)
   const language = useLanguage()
   const date = (field: MemberDate) => formatMonthOnly(member, field, language) ?? member[field]
   return (
@@ -63,7 +72,7 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
           [t('console.member.education'), labels.education(member.education)],
           [t('console.member.joinedOn'), date('joinedOn')],
           [t('console.member.fullMemberOn'), date('fullMemberOn')],
-          [t('console.member.branchSince'), date('branchSince')],
+          [t('console.member.branchSince'), member.isBranchSinceAssumed ? t('memberChanges.unknownDay') : date('branchSince')],
           hasContactDetails && [t('console.member.work'), member.work],
           [t('console.member.identity'), member.identityMasked],
           hasContactDetails && [t('console.member.phone'), member.phoneMasked],
@@ -73,7 +82,7 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
           member.rightsSuspendedUntil !== null && [t('console.member.rightsSuspendedUntil'), member.rightsSuspendedUntil],
         ]}
       />
-      {may('change:organisation') && member.branchSince !== null && <TransferMemberForm member={member} />}
+      {may('change:organisation') && (member.branchSince !== null || isBranchDissolved) && <TransferMemberForm member={member} />}
       {may('reveal:member') && <RevealIdentity member={member} onEdit={may('write:member') ? onEdit : undefined} />}
     </div>
   )

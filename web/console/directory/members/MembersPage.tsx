@@ -24,6 +24,7 @@ import { SelectionBar } from '../../ui/list/SelectionBar.tsx'
 import { useSelection } from '../../ui/list/useSelection.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { BulkEdit } from './BulkEdit.tsx'
+import { BranchChanges } from './ChangeList.tsx'
 import { type MemberListRow, useMemberColumns } from './columns.tsx'
 import { MemberLookup } from './MemberLookup.tsx'
 import { GroupsPane } from './GroupsPane.tsx'
@@ -91,6 +92,7 @@ function MemberList({ organisation }: { organisation: Organisation }) {
   })
   const first = request.data?.pages[0]
   const canEdit = may('write:member') && isBranch(organisation) && organisation.dissolvedOn === null
+  const hasChanges = may('correct:member') && isBranch(organisation) && me.zone !== 'intranet'
   const params = { organisationId: organisation.id }
   const roster = useExport<'roster'>(
     (exportId, body) => call(putRosterExport, { params: { ...params, exportId }, body }),
@@ -127,6 +129,7 @@ function MemberList({ organisation }: { organisation: Organisation }) {
           {me.zone !== 'intranet' && <MemberLookup onFound={(member) => open('member', `${member.organisationId}~${member.id}`)} />}
           {organisation.dissolvedOn === null && <ImportButton kind="roster" organisationId={organisation.id} />}
           {organisation.dissolvedOn === null && <ImportButton kind="roster-update" organisationId={organisation.id} />}
+          {hasChanges && <Button onClick={() => open('changes', 'all')}>{t('memberChanges.title')}</Button>}
           {canEdit && <Button onClick={() => open('groups', '1')}>{t('shared.groups.title')}</Button>}
           {exportsRoster && (
             <Button icon={<DownloadOutlined aria-hidden />} loading={roster.taking !== undefined} onClick={() => roster.take('roster')}>
@@ -155,6 +158,11 @@ function MemberList({ organisation }: { organisation: Organisation }) {
             />
           ),
         }),
+        changes: (id) =>
+          hasChanges && {
+            title: t('memberChanges.title'),
+            body: <BranchChanges branchId={organisation.id} changeId={id === 'all' ? undefined : id} />,
+          },
         groups: () => isBranch(organisation) && { title: t('shared.groups.title'), body: <GroupsPane branchId={organisation.id} /> },
       }}
     >

@@ -5,6 +5,7 @@ import { transferMember } from '#contract/directory/members'
 import { seatRoles } from '#contract/directory/organisations'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
 import { OrganisationField } from '../../ui/field/OrganisationField.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { useUrlState } from '../../ui/urls.ts'
@@ -17,6 +18,7 @@ export function TransferMemberForm({ member }: { member: Member }) {
   const t = useT()
   const toast = useToast()
   const address = useUrlState()
+  const { post } = useSession()
   const transferring = useAction(transferMember)
   const [open, setOpen] = useState(false)
   const { id, name, organisationId, organisationName, seats } = member
@@ -39,7 +41,10 @@ export function TransferMemberForm({ member }: { member: Member }) {
       ready={branchId !== null && since !== null}
       action={transferring}
       onSend={(typed) =>
-        transferring.run({ params: { organisationId, memberId: id }, body: { branchId: typed.branchId ?? '', since: typed.since ?? '' } })
+        transferring.run({
+          params: { organisationId: post?.organisationId ?? organisationId, memberId: id },
+          body: { branchId: typed.branchId ?? '', since: typed.since ?? '' },
+        })
       }
       onDone={(moved) => {
         toast(t('console.transfer.done', { name, branch: moved.organisationName }))

@@ -6,7 +6,7 @@ export const members = defineFeature({
   pages: {
     members: {
       title: { zh: '党员', en: 'Members' },
-      keywords: 'dangyuan dy 转接组织关系 zhuanjie 党小组 dangxiaozu dxz transfer group',
+      keywords: 'dangyuan dy 转接组织关系 zhuanjie 党小组 dangxiaozu dxz 变动记录 biandongjilu transfer group',
       area: areas.party,
       order: 20,
       path: '/o/:scope/members',
@@ -14,5 +14,8 @@ export const members = defineFeature({
       load: async () => (await import('./MembersPage.tsx')).MembersPage,
     },
   },
-  links: [[/^\/members$/, (own) => `/o/${own}/members`]],
+  links: [
+    [/^\/members$/, (own) => `/o/${own}/members`],
+    [/^\/member-changes$/, (own) => `/o/${own}/members?changes=all`],
+  ],
 })

@@ -2,7 +2,10 @@ import { type Feature, page } from '../../ui/feature.ts'
 
 export const members: Feature = {
   translations: () => import('./translations.ts'),
-  pages: [page('/groups', async () => (await import('../../pages/me.ts')).GroupsPage)],
+  pages: [
+    page('/groups', async () => (await import('../../pages/me.ts')).GroupsPage),
+    page('/member-changes', async () => (await import('./ChangesPage.tsx')).ChangesPage),
+  ],
   menu: [
     {
       section: 'branch',
@@ -11,6 +14,15 @@ export const members: Feature = {
       title: { zh: '党小组', en: 'Groups' },
       icon: 'people',
       visible: ({ post }) => post?.role === 'BRANCH_SECRETARY',
+    },
+    {
+      section: 'branch',
+      order: 25,
+      href: '/member-changes',
+      title: { zh: '变动记录', en: 'Member changes' },
+      icon: 'review',
+      keywords: '录错 撤销 更正',
+      visible: ({ post }) => post?.role === 'BRANCH_SECRETARY' || post?.role === 'RECORDER',
     },
   ],
 }

@@ -179,7 +179,7 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
         try {
           await (organisationId === undefined
             ? openAsSelf.run({ params: { caseId }, body })
-            : openAsOrganisation.run({ params: { organisationId, caseId }, body }))
+            : openAsOrganisation.run({ params: { organisationId, caseId }, body: { ...body, strictDates: true } }))
         } catch {
           return
         }

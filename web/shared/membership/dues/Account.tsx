@@ -166,6 +166,7 @@ export function PublishedStatement({ year, children }: { year: z.output<typeof D
           </li>
         ))}
       </ul>
+      {year.edition !== undefined && <p className="quiet">{t('dues.year.edition', { edition: year.edition })}</p>}
       {year.withheld && <p className="quiet">{t('dues.year.withheld')}</p>}
       <p className="quiet">{t('dues.year.by', { name: year.byName, day: formatDate(year.on, language) })}</p>
       {children}

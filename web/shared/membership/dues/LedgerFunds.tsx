@@ -1,7 +1,7 @@
 /** A ledger's funds: amounts to remit, receipts from lower and higher organisations, spending, and each entry with its voucher. */
 import { getBankFile, getReceipt, putBankAccount, putEntry, uses } from '#contract/membership/dues'
 import type { BodyIn } from '#contract/operation'
-import { parseYuanToFen, formatFenAsYuan } from '#rules'
+import { formatDayWithYear, parseYuanToFen, formatFenAsYuan } from '#rules'
 import { call } from '../../client.ts'
 import { formatDate } from '../../dates.ts'
 import { useLanguage, useT } from '../../i18n.ts'
@@ -32,6 +32,7 @@ export function EntryActions({ entry, organisationId, isOurs = true }: { entry: 
           send={createEntrySubmitter(organisationId, (_fen, field) => ({ kind: 'REVERSAL', entryId, note: field('note') }))}
         >
           <DuesField label={t('dues.money.whyReversed')} name="note" />
+          {entry.kind === 'DUES' && <p className="quiet">{t('dues.money.rebook', { day: t(formatDayWithYear(entry.on)) })}</p>}
         </CollapsibleForm>
       )}
     </>

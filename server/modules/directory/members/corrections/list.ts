@@ -18,12 +18,17 @@ export async function listChanges(
   { q, memberId, changeId, ...paging }: QueryOf<typeof listMemberChanges>,
 ): Promise<ReturnsOf<typeof listMemberChanges>> {
   const { clause, toPage } = pageByOffset(paging)
+  const wantedId =
+    changeId === undefined
+      ? memberId
+      : sql`(select member_id from members.change where county = ${county} and id = ${changeId}
+      union select member_id from members.voided_change where county = ${county} and id = ${changeId})`
   const isListed =
-    memberId === undefined
+    wantedId === undefined
       ? sql`(organisation_id = ${id} or member_id = any(array(
           select id from members.member where county = ${county} and organisation_id = ${id} and membership in ('SUSPENDED', 'TERMINATED'))))`
-      : sql`member_id = (select id from members.member where county = ${county} and id = ${memberId} and ${new Scope(path).covers(sql`path`)})`
-  const isWanted = sql`county = ${county} and ${isListed} ${changeId === undefined ? sql`` : sql`and id = ${changeId}`}`
+      : sql`member_id = (select id from members.member where county = ${county} and id = ${wantedId} and ${new Scope(path).covers(sql`path`)})`
+  const isWanted = sql`county = ${county} and ${isListed}`
   const rows = await ctx.query(sql<Row>`
     select c.id, c.member_id, m.name, c.kind, c.on_day as "on", c.entered_on, c.paper, c.other_id, ${nameOf(sql`c.other_id`)} as other_name,
       ${dayOfMoment('c.recorded_at')} as recorded_on, c.voided

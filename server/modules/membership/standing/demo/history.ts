@@ -1,6 +1,7 @@
-/** Demo history: a past stay abroad in each demo user's branch. It leaves the roster unchanged. */
+/** Demo history: a past stay abroad in each demo user's branch, and one that was entered for the wrong member and voided. It leaves the roster unchanged. */
+import { correctMemberChange } from '#contract/directory/memberChanges'
 import { listDemoSites } from '#modules/directory/members'
-import { appointDemoActor, openDemoCase } from '#modules/directory/organisations'
+import { appointDemoActor, demoId, openDemoCase } from '#modules/directory/organisations'
 import { type Context, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 
@@ -19,5 +20,11 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     const leftOn = addDays(dayOf(ctx.now), -30 - n * 41)
     await record(leftOn, 'ABROAD', `赴${countries[n % countries.length]}探亲，本人已事先向支部报告。`)
     await record(addDays(leftOn, 9), 'BACK', '已按期回国，并向支部报到。')
+    const mistakenOn = addDays(leftOn, 20)
+    await record(mistakenOn, 'ABROAD', '赴缅甸经商，家属代为报告。')
+    const { changeId } = await ctx.get(sql<{ changeId: string }>`
+      select id as change_id from members.change where county = ${branch.county} and member_id = ${member.memberId} order by place desc limit 1`)
+    const params = { changeId, correctionId: demoId('correction', branch.id) }
+    await secretary.call(addDays(mistakenOn, 1), correctMemberChange, params, { reason: '选错了人：出境的是其同村同姓党员' })
   }
 }

@@ -23,6 +23,8 @@ interface GrantValues {
   until: string | null
 }
 
+type Holder = Pick<PostAssignment, 'id' | 'personName' | 'phoneMasked'>
+
 interface GrantFormProps {
   place: { id: string; name: string }
   /** Existing posts at this organisation, whose holders can be selected. */
@@ -30,19 +32,23 @@ interface GrantFormProps {
   grantableRoles: readonly Role[]
   postId: string
   initialRole?: Role | undefined
+  /** An ended post whose holder is selected at first. */
+  formerHolder?: Holder | undefined
   onDone: () => void
   /** Starts another grant with a new id. */
   onAnother: () => void
 }
 
-export function GrantForm({ place, people, grantableRoles, postId, initialRole, onDone, onAnother }: GrantFormProps) {
+export function GrantForm(props: GrantFormProps) {
+  const { place, grantableRoles, postId, initialRole, formerHolder, onDone, onAnother } = props
+  const people = formerHolder === undefined ? props.people : [formerHolder, ...props.people]
   const t = useT()
   const localize = useLocalize()
   const toast = useToast()
   const granting = useAction(grantPost)
   const draft = useDraft<GrantValues>(
     `post.${postId}`,
-    { holderOf: '', name: '', phone: '', role: initialRole ?? '', from: useToday(), until: null },
+    { holderOf: formerHolder?.id ?? '', name: '', phone: '', role: initialRole ?? '', from: useToday(), until: null },
     ['phone'],
   )
   const { holderOf, role, from, phone } = draft.value

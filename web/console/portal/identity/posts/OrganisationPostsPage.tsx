@@ -19,9 +19,11 @@ export function OrganisationPostsPage() {
   const t = useT()
   const { post } = useSession()
   const address = useUrlState()
-  // A task links here with `new=yes` and the missing role.
+  // A task links here with `new=yes` and the missing role, and may name its former `holder` as a post id and a name.
   const [linkedPostId] = useState(newId)
   const linkedRole = roleNames.find((role) => role === address.get('role'))
+  const [holderId, ...holderName] = address.get('holder')?.split(' ') ?? []
+  const formerHolder = holderId === undefined ? undefined : { id: holderId, personName: holderName.join(' '), phoneMasked: '' }
   const columns = usePostColumns('person')
   const organisationId = address.get('at') ?? post?.organisationId ?? ''
   const request = usePagedOperation(listPosts, { params: { organisationId }, query: { limit: 100 } })
@@ -52,6 +54,7 @@ export function OrganisationPostsPage() {
                 grantableRoles={request.data?.pages[0]?.grantableRoles ?? []}
                 postId={postId === 'yes' ? linkedPostId : postId}
                 initialRole={postId === 'yes' ? linkedRole : undefined}
+                formerHolder={postId === 'yes' ? formerHolder : undefined}
                 onDone={() => open()}
                 onAnother={() => open('new', newId())}
               />
