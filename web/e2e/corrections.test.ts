@@ -49,7 +49,7 @@ test('a secretary undoes a wrong death in five taps, and a lost answer does not 
   await card.getByRole('button', { name: '撤销' }).click()
   const sheet = page.getByRole('dialog', { name: '撤销变动' })
   await sheet.getByText('党籍由“终止”改为“正常”').waitFor()
-  await sheet.getByText('选错了人').click()
+  await sheet.getByRole('radio', { name: '选错了人' }).check()
   await saveScreenshot(page, 'corrections-phone-void')
   expect(await a11yViolations(page)).toEqual([])
   await page.route('**/corrections/*', (route) => route.fetch().then(() => route.abort()), { times: 1 })

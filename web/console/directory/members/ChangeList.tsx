@@ -40,7 +40,7 @@ export function ChangeList({ organisationId, query, onCorrected }: ChangeListPro
         onClose={() => setCorrection(undefined)}
       />
     )
-  const titleOf = ({ name, kind }: Change) => `${query.memberId === undefined ? `${name} ` : ''}${t(memberChanges.words[kind])}`
+  const titleOf = ({ on, name, kind }: Change) => `${on} ${query.memberId === undefined ? `${name} ` : ''}${t(memberChanges.words[kind])}`
   const renderChange = (change: Change) => (
     <>
       {change.voided === null ? titleOf(change) : <s>{titleOf(change)}</s>}
@@ -71,8 +71,7 @@ export function ChangeList({ organisationId, query, onCorrected }: ChangeListPro
             idOf={({ id }) => id}
             more={request.hasNextPage ? { busy: request.isFetching, fetch: request.fetchNextPage } : undefined}
             columns={[
-              { key: 'on', title: t('lists.date'), namesRow: true, cell: ({ on }) => on },
-              { key: 'kind', title: t('lists.change'), cell: renderChange },
+              { key: 'kind', title: t('lists.change'), namesRow: true, cell: renderChange },
               { key: 'actions', title: t('memberChanges.actions'), cell: renderActions },
             ]}
           />
