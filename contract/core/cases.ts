@@ -87,7 +87,7 @@ export const Case = z.object({
       yours: z.boolean(),
     }),
   ),
-  /** Set while the responsible office has no staff. Names the stand-in office, or says that there is none. */
+  /** Set while the responsible office has no staff. Names the stand-in office, or says that there is none. For a closed case, it may say how to correct it. */
   notice: Sentence.optional(),
   /** Set while no party has to act: the last day on which the case stays in its current state. */
   until: Day.optional(),

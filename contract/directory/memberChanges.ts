@@ -27,6 +27,8 @@ export const MemberChange = z.object({
   recordedOn: Day,
   /** False if its day is kept in the member's record, or is that of a status correction. */
   canAmend: z.boolean(),
+  /** A request to void or amend it is pending. */
+  awaitsApproval: z.boolean(),
   /** Set on an entry that no longer counts. `amendedTo` is the day of the entry that replaced it. */
   voided: z.object({ on: Day, byName: z.string(), reason: z.string(), amendedTo: Day.nullable() }).nullable(),
 })

@@ -166,6 +166,7 @@ function checkReferences(
   if (watchedBy !== undefined) exists(sides, watchedBy, 'watchedBy', 'side')
   if (clearedBy !== undefined) exists(steps, clearedBy, 'clearedBy', 'step')
   if (correction !== undefined && 'voidedState' in correction) exists(states, correction.voidedState, 'correction', 'state')
+  if (correction !== undefined && 'reopens' in correction) for (const step of correction.reopens) exists(steps, step, 'correction', 'step')
   if (Object.hasOwn(steps, correctionStep)) report('error', 'unknown-name', correctionStep, 'this step name is reserved')
   for (const [name, { followedBy = [] }] of Object.entries(states)) for (const side of followedBy) exists(sides, side, name, 'side')
   if (grave !== undefined && typeOf(grave.by) !== 'one of') report('error', 'unknown-name', 'grave', `no choice “${grave.by}”`)

@@ -360,14 +360,14 @@ export interface Step<C = Condition> {
 /**
  * How a wrong entry in the member's ledger that this procedure has made is corrected.
  * - `voidedState`: voiding the entry puts the case into this state.
- * - `reopens`: voiding the entry returns the case to its state before the step.
+ * - `reopens`: these steps make the entry. Voiding it returns the case to its state before the last of them.
  * - `remedy`: the entry stands, and this is the procedure's own way. It is shown to the user.
  *
  * With the first two, the entry's day can be corrected. `dayField` is the answer that holds it.
  */
-export type Correction = (({ voidedState: string } | { reopens: true }) & { dayField?: string }) | { remedy: LocalizedText }
+export type Correction = (({ voidedState: string } | { reopens: readonly string[] }) & { dayField?: string }) | { remedy: LocalizedText }
 
-/** The step name of a timeline entry that corrects the one before it. No definition may use it. */
+/** The step name of a timeline entry that corrects an earlier one, whose id is its answer `correctedEntryId`. No definition may use it. */
 export const correctionStep = 'entryCorrected'
 
 export interface Procedure<C = Condition> {

@@ -257,7 +257,7 @@ export const transfer = procedure({
     },
   },
   opens: { by: ['member', 'branch'], form: 'ask', state: 'NEW', words: say('申请转接', 'Transfer requested') },
-  correction: { reopens: true, dayField: 'receivedOn' },
+  correction: { reopens: ['arrive', 'receipt', 'lateReceipt'], dayField: 'receivedOn' },
   states: {
     NEW: { words: say('已提交', 'Submitted'), otherwise: ['submit', 'toBranch'] },
     AT_BRANCH: { words: say('待支部核对', 'Awaiting branch check'), within: 'TRF-TIMES.check' },

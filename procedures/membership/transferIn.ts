@@ -94,7 +94,7 @@ export const transferIn = procedure({
     arrival: { receiptBy: suppliedField('回执寄出期限', 'Receipt deadline', 'day') },
   },
   opens: { by: 'receiver', form: 'letter', state: 'PLACING', words: say('登记介绍信', 'Letter registered') },
-  correction: { reopens: true },
+  correction: { reopens: ['arrive'] },
   states: {
     PLACING: { words: say('待编入支部', 'Awaiting branch assignment'), within: 'TRF-TIMES.accept', until: 'validUntil' },
     ACCEPTED: {

@@ -104,6 +104,16 @@ const formerRequesterError = () =>
 const hashOfRequest = ({ operation, asked, fetched, about }: ApprovalRequest): Buffer =>
   hashOf([operation.id, asked, fetched === true ? null : about])
 
+/** Returns the column `matter` of the requests for an operation with this `ApprovalRequest.matter`. */
+export const hashOfMatter = ({ id }: Operation, matter: readonly unknown[]): Buffer => hashOf([id, matter])
+
+/** Lists which of these `hashOfMatter` values have a pending request by any user, in hex. */
+export async function listPendingMatters(ctx: Context, hashes: readonly Buffer[]): Promise<Set<string>> {
+  const rows = await ctx.query(sql<{ matter: string }>`
+    select encode(matter, 'hex') as matter from platform.agreement where state = 'ASKED' and good_until > ${ctx.now} and matter = any(${hashes}::bytea[])`)
+  return new Set(rows.map(({ matter }) => matter))
+}
+
 /** Finds and locks the caller's equal request, if it is pending or approved. */
 const findOpenRequest = (ctx: Context, request: ApprovalRequest) =>
   ctx.find(sql<{ id: string; state: string; decidedBy: string | null }>`
@@ -148,7 +158,7 @@ async function insertRequest(ctx: Context, { secrets }: Pick<Services, 'secrets'
   const { operation, needs, node, about, beside = { zh: '', en: '' }, asked, concerns = [], fetched = false } = request
   const hash = hashOfRequest(request)
   // Download requests do not replace each other: a user may want both last year's and this year's file.
-  const matterHash = fetched ? hash : hashOf([operation.id, request.matter ?? Object.values(asked.params ?? {})])
+  const matterHash = fetched ? hash : hashOfMatter(operation, request.matter ?? Object.values(asked.params ?? {}))
   await withdrawMatching(ctx, sql`matter = ${matterHash}`)
   const { open } = await ctx.get(sql<{ open: number }>`
     select count(*)::int as open from platform.agreement where account_id = ${ctx.account.id} and state = 'ASKED' and good_until > ${ctx.now}`)

@@ -3,9 +3,12 @@ export {
   type Approval,
   countPendingApprovals,
   decideApproval,
+  hashOfMatter,
   listApproved,
   listApprovals,
+  listPendingMatters,
   missingApproverHook,
+  rejectApprovals,
   requireApproval,
   withdrawApproval,
 } from './approvals.ts'

@@ -32,10 +32,10 @@ export interface ConsequenceKind {
 /** Keyed by the affected table, with a suffix if it has several kinds. The key is stored, so it must never change. */
 export const consequenceHook = defineHook<ConsequenceKind>('platform.consequences')
 
-/** Records a consequence. Its values must be ids, days and flags, never names or text. */
+/** Records a consequence. Its values must be ids, days and flags, never names or text. One that is only counted needs no `record`. */
 export const recordConsequence = (
   ctx: Context,
-  { causeId, kind, record, before = {}, after = {} }: Pick<Consequence, 'causeId' | 'kind' | 'record'> & Partial<Consequence>,
+  { causeId, kind, record = {}, before = {}, after = {} }: Pick<Consequence, 'causeId' | 'kind'> & Partial<Consequence>,
 ): Promise<unknown> =>
   ctx.query(sql`
     insert into platform.consequence (cause_id, kind, record, before, after)

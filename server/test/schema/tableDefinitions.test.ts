@@ -222,6 +222,10 @@ describe('personal data', () => {
        packed as (insert into cases.packed (county, case_id, entries) select county, id, '' from members.member)
        insert into cases.concerned (county, case_id, opened_on, field, name, identity_hash, identity_sealed) select county, id, platform.today(), 'person', name, '', '' from members.member`,
     )
+    await owner.query(
+      `insert into members.voided_change
+       select county, id, id, organisation_id, '2020-01-01', 'DIED', -1, null, '', platform.now(), 1, id, null, '选错了人', '李阿普' from members.member`,
+    )
     await owner.query(`insert into members.rest select county, id, '2020-01-01', '2020-12-31' from members.member`)
     await owner.query(
       `with counted as (

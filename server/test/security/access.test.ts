@@ -36,6 +36,7 @@ import { createTestAdmission } from '../drivers/admission.ts'
 import { insertTestFigureRequest } from '../drivers/analytics.ts'
 import { insertTestAssessment } from '../drivers/assessment.ts'
 import { createTestCase, createTestFilm, insertTestReport } from '../drivers/case.ts'
+import { findChange } from '../drivers/corrections.ts'
 import { designOf, publish } from '../drivers/forms.ts'
 import { deskOf } from '../fixtures/offices.ts'
 import { earlierToday } from '../drivers/gathering.ts'
@@ -66,6 +67,8 @@ const relations: Relation[] = ['own', 'child', 'parent', 'sibling', 'other']
 interface Records {
   formId: string
   memberId: string
+  /** The member's registration in the ledger. */
+  changeId: string
   gatheringId: string
   /** A file attached to the gathering. */
   fileId: string
@@ -211,6 +214,7 @@ beforeAll(async () => {
       ...(await testApp.inside((ctx) => insertTestAssessment(ctx, testApp.node(name), testApp.node(name), [personOf('EXPERT').accountId]))),
       admissionId,
       articleId: article.id,
+      changeId: (await findChange({ secretary, branch: testApp.node(name) }, memberId, 'REGISTERED')).changeId,
       assetId,
       itemId,
       batchId,

@@ -68,12 +68,12 @@ export const appraisedMemberReference: PersonReference = personReference({
         and coalesce(t.until_on >= platform.today(), true) and not exists (${ownRoster})`,
     })
     for (const [table, isPending] of pendingRows) {
-      const removed = await ctx.query(sql<{ causeId: string; id: string }>`
+      const removed = await ctx.query(sql<{ causeId: string }>`
         delete from ${table} c using ${departures} d, organisations.organisation o, assessments.appraisal a
         where c.member_id = d.member_id and o.id = d.organisation_id and a.county = c.county and a.assessment_id = c.assessment_id and ${isPending}
           and not exists (${ownRoster} and (starts_with(m.path, c.path) or not starts_with(o.path, c.path)))
-        returning c.member_id as cause_id, c.assessment_id as id`)
-      for (const { causeId, id } of removed) await recordConsequence(ctx, { causeId, kind: removedKind, record: { id } })
+        returning c.member_id as cause_id`)
+      for (const { causeId } of removed) await recordConsequence(ctx, { causeId, kind: removedKind })
     }
   },
 })

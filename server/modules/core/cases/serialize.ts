@@ -1,4 +1,5 @@
 /** Serializes a case for a reader. Applicants see their own data in full. Offices see personal numbers masked. */
+import { holds } from '#contract/roles'
 import type { z } from 'zod'
 import { findPlaces, isStaffed } from '#modules/directory/agencies'
 import type { Case } from '#contract/core/cases'
@@ -136,6 +137,26 @@ function staffingNotice(
   return { notice: { zh: `本环节由${standIn}代${own}办理。`, en: `${standIn} handles this step on behalf of ${own}.` } }
 }
 
+/** Adds to the label of an entry that a later one has voided or amended. */
+function markIfCorrected({ rows }: CaseDetail, entryId: string, label: LocalizedText): LocalizedText {
+  const at = rows.findLastIndex(({ step, answers }) => step === correctionStep && answers['correctedEntryId'] === entryId)
+  if (at < 0) return label
+  const mark = rows[at]?.state === rows[at - 1]?.state ? { zh: '已更正', en: 'corrected' } : { zh: '已撤销', en: 'voided' }
+  return { zh: `${label.zh}（${mark.zh}）`, en: `${label.en} (${mark.en})` }
+}
+
+const correctionNotice: LocalizedText = {
+  zh: '录错了人或日期的，请在支部的“变动记录”中撤销或更正。',
+  en: 'If the person or the date is wrong, void or correct the entry under the branch’s “Member changes”.',
+}
+
+const isCorrectable = ({ caller: { post } }: Context, { defined: { correction, states }, life }: CaseDetail): boolean =>
+  correction !== undefined &&
+  !('remedy' in correction) &&
+  states[getCaseState(life)]?.end === 'done' &&
+  post !== null &&
+  holds(post.role, 'correct:member')
+
 /** Builds the API view of a case: its timeline, pending sides, deadlines, and the steps that the reader can take. */
 export async function serializeCase(ctx: Context, detail: CaseDetail, reader: CaseReader): Promise<z.output<typeof Case>> {
   const { defined, life, rows, offices, id, county, number } = detail
@@ -219,6 +240,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
       }
     }),
     ...staffing,
+    ...(isCorrectable(ctx, detail) && { notice: correctionNotice }),
     ...(until !== undefined && { until }),
     agreed,
     clocks: (state?.end === undefined ? calculateCaseClocks(defined, life) : []).map((clock) => ({
@@ -235,22 +257,27 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
     ...(warnings && { warnings }),
     ...(kindOf(defined.code) === 'life' && { parts: await listBundleParts(ctx, detail) }),
     entries: rows.slice(0, reader.entryCount).map((row, i) => {
-      const [step, side] = [defined.steps[row.step], defined.sides[row.side]]
+      // A corrected decision is issued again by the office that made it.
+      const { side: sideName } = rows.find((each) => each.id === row.answers['correctedEntryId']) ?? row
+      const [step, side] = [defined.steps[row.step], defined.sides[sideName]]
       const isAbove = detail.organisationId !== null && typeof side === 'object' && 'above' in side
-      const common = { id: row.id, step: row.step, by: by(row), on: row.on, at: row.at ?? ctx.now.toISOString() }
+      const common = {
+        id: row.id,
+        step: row.step,
+        by: by(row),
+        on: row.on,
+        at: row.at ?? ctx.now.toISOString(),
+        ...(isAbove && { superior: offices.get(sideName)?.name }),
+      }
       if (row.step === correctionStep) {
         const { [correctionStep]: label, ...answers } = entryAnswers[i] ?? {}
-        // A corrected decision is issued again.
         const paper = row.state === rows[i - 1]?.state ? defined.states[row.state]?.paper : undefined
         return { ...common, words: isLocalizedText(label) ? label : correctedLabel, answers, form: null, paper: paper ?? null }
       }
+      const openingLabel = defined.sealed === true ? reportedLabel : defined.sides[row.side] === 'applicant' ? appliedLabel : recordedLabel
       return {
         ...common,
-        words:
-          step?.words ??
-          defined.opens.words ??
-          (defined.sealed === true ? reportedLabel : defined.sides[row.side] === 'applicant' ? appliedLabel : recordedLabel),
-        ...(isAbove && { superior: offices.get(row.side)?.name }),
+        words: markIfCorrected(detail, row.id, step?.words ?? defined.opens.words ?? openingLabel),
         answers: entryAnswers[i] ?? {},
         form: step === undefined ? defined.opens.form : (step.form ?? null),
         paper: (row.state === rows[i - 1]?.state ? step?.paper : defined.states[row.state]?.paper) ?? null,

@@ -33,6 +33,6 @@ export const applyDeathJob = (services: Services): Job => ({
     const certificate = await findCertificate(ctx, detail)
     if (certificate === undefined || currentCertificateState(ctx, certificate) !== 'VALID') return
     await cancelAfterDeath(ctx, services, certificate)
-    await recordConsequence(ctx, { causeId: deathId, kind: cancelledKind, record: { county, id } })
+    await recordConsequence(ctx, { causeId: deathId, kind: cancelledKind })
   },
 })

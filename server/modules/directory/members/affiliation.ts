@@ -79,7 +79,8 @@ export async function correctBranchSince(
     where ${matchesMember} and ${isCurrentStay}`)
   await ctx.query(sql`
     update members.change c set on_day = greatest(${day}::date, m.joined_on) from members.member m
-    where c.county = ${county} and c.member_id = ${memberId} and c.organisation_id = ${organisationId} and c.kind = 'REGISTERED'
+    where c.county = ${county} and c.member_id = ${memberId} and c.organisation_id = ${organisationId} and c.other_id is null
+      and c.kind in ('REGISTERED', 'MOVED_IN')
       and m.county = c.county and m.id = c.member_id and c.on_day >= ${lastDayInOtherBranch(county, memberId, organisationId)}`)
 }
 
@@ -115,11 +116,12 @@ export const deleteStay = (ctx: Context, stay: Stay, day: string, until: string 
   ctx.query(sql`
     delete from members.affiliation where ${isInStay(stay)} and valid_from >= ${day} and (${until}::date is null or valid_to <= ${until})`)
 
-/** Moves the first day of the current stay from `oldDay` to `day`. */
+/** Moves the first day of the current stay, which began on or after `oldDay`, to `day`. */
 export const moveStayStart = (ctx: Context, stay: Stay, oldDay: string, day: string): Promise<unknown> =>
   ctx.query(sql`
-    update members.affiliation set valid_from = case when valid_from = ${oldDay} then ${day}::date else greatest(valid_from, ${day}::date) end,
+    update members.affiliation set valid_from = case when valid_from = first.day then ${day}::date else greatest(valid_from, ${day}::date) end,
       valid_to = case when valid_to is not null then greatest(valid_to, ${day}::date) end
+    from (select min(valid_from) as day from members.affiliation where ${isInStay(stay)} and valid_from >= ${oldDay}) first
     where ${isInStay(stay)} and valid_from >= ${oldDay}`)
 
 /**

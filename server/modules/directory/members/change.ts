@@ -125,13 +125,10 @@ export async function applyStatusChange(
   if (gain < 0) assertNoProtectedPost(ctx, branch, { ...person, posts: person.posts.filter((post) => !keptPosts.includes(post)) })
   await agree?.(person)
   const stay = { county, memberId, organisationId: branch.id }
-  const {
-    on: day,
-    organisationId,
-    registration,
-  } = gain === 0
-    ? { on, organisationId: branch.id, registration: undefined }
-    : await fitDay(ctx, stay, { kind: gain < 0 ? 'end' : 'arrival', on, joinedOn: before.joinedOn })
+  const isEnd = hasActiveRecord(before) && !hasActiveRecord(after)
+  const fitted =
+    isEnd || gain !== 0 ? await fitDay(ctx, stay, { kind: gain > 0 ? 'arrival' : 'end', on, joinedOn: before.joinedOn }) : undefined
+  const { on: day = on, organisationId = branch.id, registration } = fitted ?? {}
   // The member's group may have been dissolved while they were off the roster.
   if (!hasActiveRecord(before))
     await ctx.query(sql`update members.member set group_id = null where county = ${county} and id = ${memberId}`)

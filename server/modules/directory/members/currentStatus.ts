@@ -1,5 +1,5 @@
 /** A member's current status (stage, membership, contact, mobility) and the related dates. */
-import { type mobilities, standingItems } from '#contract/directory/members'
+import { type genders, type mobilities, standingItems } from '#contract/directory/members'
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
 import type { checkDates } from './dates.ts'
 import type { RecordedIdentity } from './membership.ts'
@@ -42,6 +42,7 @@ export const lockMemberStatus = (ctx: Context, county: string, memberId: string)
 export interface LocatedMember extends MemberStatus {
   county: string
   formerCounties: string[]
+  gender: (typeof genders)[number]
   /** The last stage before admission that they have left. */
   lastEarlierStage: MemberStatus['stage'] | null
   /** True if only a stub is left, because they transferred out of the province. */
@@ -51,7 +52,7 @@ export interface LocatedMember extends MemberStatus {
 /** Finds a member in scope in any county, or the stub of one who has left the province. */
 export const findLocatedMember = (ctx: Context, memberId: string): Promise<LocatedMember | undefined> =>
   ctx.find(sql<LocatedMember>`
-    select ${columns}, m.county, m.former_counties, m.earlier_stages -> -1 ->> 'stage' as last_earlier_stage, m.left_on is not null as has_left_province
+    select ${columns}, m.county, m.former_counties, m.gender, m.earlier_stages -> -1 ->> 'stage' as last_earlier_stage, m.left_on is not null as has_left_province
     from (select * from members.member where id = ${memberId} union all select * from members.find_stub(${memberId})) m`)
 
 /** Lists the current and former members of these branches that the caller may see. Branch records can refer to any of them. */

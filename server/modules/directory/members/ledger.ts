@@ -94,7 +94,7 @@ export async function voidLedgerEntries(ctx: Context, entries: readonly StoredEn
   }
 }
 
-/** Gives an entry another day, and keeps its earlier form in the history. Does not update the member's record. */
+/** Gives an entry another day and the last place in the order of entry, and keeps its earlier form in the history. Does not update the member's record. */
 export async function amendLedgerEntry(
   ctx: Context,
   entry: StoredEntry,
@@ -106,7 +106,7 @@ export async function amendLedgerEntry(
   const [id, copyId] = keepsId ? [entry.id, randomUUID()] : [randomUUID(), entry.id]
   await copyToHistory(ctx, entry, copyId, voiding, on)
   await ctx.query(sql`
-    update members.change set id = ${id}, on_day = ${on}, organisation_id = ${organisationId}, entered_on = null,
+    update members.change set id = ${id}, on_day = ${on}, organisation_id = ${organisationId}, entered_on = null, place = default,
       replaced = ${replaced === null ? null : JSON.stringify(replaced)}::jsonb
     where county = ${entry.county} and id = ${entry.id}`)
 }

@@ -12,7 +12,7 @@ import { rosterOf } from '#modules/directory/members'
 import { sql } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
 import { createTestGroup } from '../../../test/fixtures/group.ts'
-import { memberBody } from '../../../test/drivers/membership.ts'
+import { memberBody, registerMembers } from '../../../test/drivers/membership.ts'
 
 let testApp: TestApp
 let town: Person
@@ -132,12 +132,12 @@ describe('transfer to another branch', () => {
   })
 
   test('is rejected from a branch user, outside the scope, into a committee, before the arrival or in the future', async () => {
-    const [, memberId = ''] = people
+    const [memberId = ''] = await registerMembers(town, testApp.node(old), 1, { branchSince: addDays(today, -3) })
     const secretary = await testApp.signIn('BRANCH_SECRETARY', old)
     expect(await secretary.refusal(transferMember, transferRequest(memberId, next))).toMatchObject({ status: 403 })
     expect(await town.refusal(transferMember, transferRequest(memberId, '丙村党支部'))).toMatchObject({ status: 404 })
     expect(await town.refusal(transferMember, transferRequest(memberId, '甲镇党委'))).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
-    for (const since of [addDays(today, 1), addDays(today, -1)])
+    for (const since of [addDays(today, 1), addDays(today, -4)])
       expect(await town.refusal(transferMember, transferRequest(memberId, next, since))).toMatchObject({ fields: [{ path: 'body.since' }] })
     expect(await town.call(getMember, { params: { organisationId: id(old), memberId } })).toMatchObject({ version: 1 })
   })

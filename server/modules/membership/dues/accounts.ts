@@ -178,7 +178,11 @@ export async function paidUntil(ctx: Context, county: string, memberId: string):
   return account?.paidUntil ?? (first === undefined ? null : monthAfter(first.month, -1))
 }
 
-/** Records 党费交至 of a member who has arrived at this branch. `id` identifies the arrival, and `day` is any day of the last paid month. */
+/** Forgets 党费交至 of a transfer case whose arrival was voided. The caller must be able to see the member. */
+export const withdrawLetterDues = (ctx: Context, caseId: string, memberId: string): Promise<unknown> =>
+  ctx.query(sql`delete from dues.letter where member_id = ${memberId} and id = ${caseId}`)
+
+/** Records 党费交至 of a member who has arrived at this branch. `id` is the transfer case, and `day` is any day of the last paid month. */
 export const recordLetterDues = (
   ctx: Context,
   branch: Node,

@@ -42,14 +42,19 @@ export const countedOn = (entry: string): RawBuilder<string> =>
   sql`coalesce(${sql.ref(`${entry}.counted_on`)}, ${sql.ref(`${entry}.on_day`)})`
 
 /**
- * Returns the day on which a new entry counts. A reversal counts with the entry that it reverses. In a year whose statistics are locked,
- * either is an adjustment and counts today.
+ * Returns the day on which a new entry counts. A clerk's reversal of dues counts with that payment, because it can be recorded again with
+ * its day. Other entries cannot, and a refund really happens today. In a year whose statistics are locked, an entry counts today.
  */
-async function findCountedDay(ctx: Context, { county, id }: Pick<Node, 'id' | 'county'>, { onDay, reverses }: NewEntry): Promise<string> {
+async function findCountedDay(
+  ctx: Context,
+  { county, id }: Pick<Node, 'id' | 'county'>,
+  { kind, way, onDay, reverses }: NewEntry,
+): Promise<string> {
   const today = dayOf(ctx.now)
-  const reversed = reverses
-    ? await ctx.find(sql<{ day: string }>`select ${countedOn('e')} as day from dues.entry e where id = ${reverses}`)
-    : undefined
+  const reversed =
+    reverses && kind === 'DUES' && way !== 'ONLINE'
+      ? await ctx.find(sql<{ day: string }>`select ${countedOn('e')} as day from dues.entry e where id = ${reverses}`)
+      : undefined
   const day = reversed?.day ?? onDay ?? today
   if (day.slice(0, 4) === today.slice(0, 4)) return day
   const locked = await ctx.find(sql`

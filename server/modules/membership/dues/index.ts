@@ -11,7 +11,7 @@ import { listDuesTasks } from './tasks.ts'
 import { arrearsSubject } from './arrearsSubject.ts'
 import { duesSubject } from './subject.ts'
 
-export { type Account as DuesAccount, listBranchAccounts, paidUntil, recordLetterDues } from './accounts.ts'
+export { type Account as DuesAccount, listBranchAccounts, paidUntil, recordLetterDues, withdrawLetterDues } from './accounts.ts'
 export { collectsDues, committeesAbove, hasLedger, requireClerk } from './clerks.ts'
 export { collectDues } from './collect.ts'
 export { importOpenings, type OpeningKey, type OpeningValues, undoOpenings } from './opening.ts'

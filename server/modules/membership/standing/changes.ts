@@ -16,7 +16,7 @@ import {
   type MemberStatus,
 } from '#modules/directory/members'
 import { type Context, type LocalizedText, validationError } from '#platform'
-import { type Answers, getCaseState } from '#procedures'
+import { type Answers, getCaseState, type Member } from '#procedures'
 import {
   abroadSuspensionFrom,
   addMonths,
@@ -112,26 +112,28 @@ function validateChange(member: MemberStatus, input: Answers, county: string, to
   return first
 }
 
-/**
- * Rejects a lost-contact date before the member's last attended meeting, because attendance counts as contact.
- * @throws DomainError DATES_DISAGREE
- */
-async function assertNoLaterAttendance(
+/** Objects to a lost-contact date before the member's last attended meeting, because attendance counts as contact. */
+async function findLaterAttendance(
   ctx: Context,
   county: string,
-  { memberId, name, lostContactSince }: MemberStatus,
-  input: Answers,
-): Promise<void> {
-  const since = input['what'] === 'LOST_CONTACT' ? String(input['on']) : input['what'] === 'SUSPENDED_LOST' ? lostContactSince : null
-  const lastAttendedOn = since === null ? null : await findLastAttendanceDay(ctx, county, memberId)
-  if (since === null || lastAttendedOn === null || lastAttendedOn <= since) return
+  { memberId, name }: Member,
+  since: string,
+): Promise<LocalizedText | undefined> {
+  const lastAttendedOn = await findLastAttendanceDay(ctx, county, memberId)
+  if (lastAttendedOn === null || lastAttendedOn <= since) return undefined
   const { zh, en } = formatDay(lastAttendedOn, '-')
-  throw validationError(
-    'DATES_DISAGREE',
-    input['what'] === 'LOST_CONTACT' ? 'body.answers.on' : 'body.answers.what',
-    `${name}曾于${zh}参加组织生活，失去联系日期不得早于该日。原登记有误的，请先登记恢复联系。`,
-    `${name} attended a meeting on ${en}, so contact cannot have been lost earlier. If the record is wrong, record “Contact restored” first.`,
-  )
+  return {
+    zh: `${name}曾于${zh}参加组织生活，失去联系日期不得早于该日。原登记有误的，请在“变动记录”中撤销或更正。`,
+    en: `${name} attended a meeting on ${en}, so contact cannot have been lost earlier. If the entry is wrong, correct it under “Member changes”.`,
+  }
+}
+
+/** @throws DomainError DATES_DISAGREE */
+async function assertNoLaterAttendance(ctx: Context, county: string, member: MemberStatus, input: Answers): Promise<void> {
+  const isLoss = input['what'] === 'LOST_CONTACT'
+  const since = isLoss ? String(input['on']) : input['what'] === 'SUSPENDED_LOST' ? member.lostContactSince : null
+  const objection = since === null ? undefined : await findLaterAttendance(ctx, county, member, since)
+  if (objection !== undefined) throw validationError('DATES_DISAGREE', `body.answers.${isLoss ? 'on' : 'what'}`, objection.zh, objection.en)
 }
 
 /** Only warns, because the mistake may be in the minutes, and a true end of membership must stay recordable. */
@@ -157,7 +159,7 @@ async function findEndDayConflict(
   answers: Answers,
 ): Promise<LocalizedText | undefined> {
   const { what, on } = answers
-  if ((what !== 'DIED' && what !== 'OTHER_END') || member.membership !== 'NORMAL') return undefined
+  if ((what !== 'DIED' && what !== 'OTHER_END') || member.membership === 'SUSPENDED') return undefined
   const entries = await listLedgerEntries(ctx, [county], member.memberId)
   const conflict = findDayConflict(entries, { kind: 'end', on: String(on), joinedOn: member.joinedOn })
   return conflict && describeDayConflict(member.name, conflict)
@@ -183,6 +185,7 @@ async function findCorrectionObstacle(ctx: Context, detail: CaseDetail, on: stri
       zh: '该变动自批准之日起生效，不能更正日期。',
       en: 'This change holds from the day of its approval, which cannot be corrected.',
     }
+  if (on !== undefined && answers['what'] === 'LOST_CONTACT') return findLaterAttendance(ctx, detail.county, memberIn(answers), on)
   if (answers['vote'] === undefined || !(await isResolutionStillPassed(ctx, detail))) return undefined
   return {
     zh: '该变动经支部大会表决通过，不能按录入错误撤销。表决记录有误的，请先更正会议记录。',

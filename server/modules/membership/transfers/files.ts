@@ -99,8 +99,8 @@ export async function exportSignedFile(
     const letter = await buildLetter(ctx, services, whole)
     return { text: await signFile(services.secrets, fileTypes.letter, letter), name: `组织关系介绍信-${letter.name}.jws` }
   }
-  const hasArrived = procedure === 'transfer-in' && whole.closedOn !== null && reader.sides.includes('receiver')
-  const arrival = hasArrived ? rows.slice(-1).find(({ step }) => step === 'arrive') : undefined
+  const hasArrived = procedure === 'transfer-in' && ['ARRIVED', 'DONE'].includes(getCaseState(life)) && reader.sides.includes('receiver')
+  const arrival = hasArrived ? rows.findLast(({ step }) => step === 'arrive') : undefined
   if (arrival === undefined)
     throw domainError(
       'WRONG_STATE',

@@ -2,20 +2,12 @@
 import { randomUUID } from 'node:crypto'
 import { type StepHooks, canTransferMembers } from '#modules/core/cases'
 import { withBranchScope, assertIdentityNumberFree, transferIn } from '#modules/directory/members'
-import { recordLetterDues } from '#modules/membership/dues'
+import { recordLetterDues, withdrawLetterDues } from '#modules/membership/dues'
 import { type Context, hashOf, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
 import { type Answers, type Person, getCaseState } from '#procedures'
 import { addMonths, formatDayWithYear, dayOf, endOfMonth, letterValidity, transferReceiptDeadline } from '#rules'
 import { distanceAnswer, outsideAreaOf } from './areaChoices.ts'
-import {
-  arrivalIdOf,
-  getReceivingBranch,
-  refreshStuckDay,
-  saveTransferRow,
-  requireCommittee,
-  assertLetterNotExpired,
-  textAnswer,
-} from './row.ts'
+import { getReceivingBranch, refreshStuckDay, saveTransferRow, requireCommittee, assertLetterNotExpired, textAnswer } from './row.ts'
 
 const personIn = (answers: Answers) => answers['person'] as Person
 
@@ -83,6 +75,7 @@ export async function validateLetter(ctx: Context, services: Services, committee
 
 export const inboundHooks: Partial<StepHooks> = {
   deadlinesChanged: refreshStuckDay,
+  voided: (ctx, { id }, memberId) => withdrawLetterDues(ctx, id, memberId),
   isOffered: (_ctx, at) => Promise.resolve(canTransferMembers(at)),
   opens: (ctx, services, { organisation }, input) => validateLetter(ctx, services, requireCommittee(organisation), input),
   brings(ctx, detail, step) {
@@ -112,6 +105,6 @@ export const inboundHooks: Partial<StepHooks> = {
     const memberId = await withBranchScope(ctx, branch, (branchCtx) =>
       transferIn(branchCtx, services, branch, person, `${input('issuer')}介绍信${input('letterNo')}`, detail.id),
     )
-    await recordLetterDues(ctx, branch, { id: arrivalIdOf(detail), memberId, day: input('duesUntil') })
+    await recordLetterDues(ctx, branch, { id: detail.id, memberId, day: input('duesUntil') })
   },
 }

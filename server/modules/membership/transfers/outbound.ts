@@ -1,6 +1,6 @@
 /** Outbound transfer of a member. The letter is filled from the records, and the home branch changes on arrival or on receipt. */
 import { findNearestCommittee, type StepHooks, type EntryRow, type CaseDetail } from '#modules/core/cases'
-import { paidUntil, recordLetterDues } from '#modules/membership/dues'
+import { paidUntil, recordLetterDues, withdrawLetterDues } from '#modules/membership/dues'
 import {
   withBranchScope,
   holdsMembers,
@@ -28,7 +28,6 @@ import { lastReviewOf } from '#modules/party-life/reviews'
 import { addMonths, formatDayWithYear, dayOf, endOfMonth, letterValidity, yearsOld } from '#rules'
 import { distanceAnswer, outsideAreaOf } from './areaChoices.ts'
 import {
-  arrivalIdOf,
   getReceivingBranch,
   findChosenNode,
   refreshStuckDay,
@@ -170,7 +169,7 @@ async function changeHomeBranch(ctx: Context, services: Services, detail: CaseDe
   ctx.audit({ operation: 'members.transferMember', county: branch.county, subjectId: member.memberId, rows: 1 })
   ctx.after(() => services.forget())
   if (to === undefined) return
-  await recordLetterDues(ctx, to, { id: arrivalIdOf(detail), memberId: member.memberId, day: textAnswer(answers, 'duesUntil') })
+  await recordLetterDues(ctx, to, { id: detail.id, memberId: member.memberId, day: textAnswer(answers, 'duesUntil') })
   const senders = (await listAlternateApprovers(ctx, committee, 'decide:case', { accounts: [] })).filter(
     ({ organisationId }) => organisationId === committee.id,
   )
@@ -183,7 +182,7 @@ async function changeHomeBranch(ctx: Context, services: Services, detail: CaseDe
     },
     because: { zh: `介绍信由${committee.name}开具。`, en: `${committee.name} issued the letter.` },
     href: `/cases/${detail.id}?of=${committee.id}`,
-    once: `transfers.receipt:${arrivalIdOf(detail)}`,
+    once: `transfers.receipt:${detail.id}:${detail.rows.length}`,
   })
 }
 
@@ -191,6 +190,7 @@ const receiptSteps: readonly string[] = ['receipt', 'lateReceipt']
 
 export const outboundHooks: Partial<StepHooks> = {
   deadlinesChanged: refreshStuckDay,
+  voided: (ctx, { id }, memberId) => withdrawLetterDues(ctx, id, memberId),
   findCorrectionObstacle: (_ctx, detail, on) => Promise.resolve(on === undefined ? undefined : findEarlyReceipt(detail, on)),
   findReopeningObstacle: (ctx, { life }) => describeOpenTransfer(ctx, memberIdOf(life.answers) ?? ''),
   // The letter is in the sending committee's name, so the transfer lapses when the member leaves that committee.

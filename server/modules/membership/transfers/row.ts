@@ -13,13 +13,6 @@ export const findChosenNode = (ctx: Context, answers: Answers, key: string): Pro
 
 export const memberIdOf = (answers: Answers): string | null => (isMember(answers['member']) ? answers['member'].memberId : null)
 
-/** Identifies an arrival: by its case, or by its step if an earlier arrival in that case was voided. */
-export const arrivalIdOf = ({ id, rows }: CaseDetail): string =>
-  rows
-    .filter(({ step }) => step === 'arrive')
-    .slice(1)
-    .at(-1)?.id ?? id
-
 /** Returns the organisation that owns the case. */
 export async function ownerOf(ctx: Context, { organisationId }: CaseDetail): Promise<Node> {
   const node = organisationId === null ? undefined : await findNode(ctx, organisationId)

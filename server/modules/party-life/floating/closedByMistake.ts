@@ -6,8 +6,8 @@ import { isAbsenceOver, type StoredRegistration } from './rows.ts'
 const kind = 'floating.registration'
 
 /** Call it when a member's departure or death has closed their registration. */
-export const recordClosure = (ctx: Context, { county, id, memberId }: StoredRegistration): Promise<unknown> =>
-  recordConsequence(ctx, { causeId: memberId, kind, record: { county, id } })
+export const recordClosure = (ctx: Context, { memberId }: StoredRegistration): Promise<unknown> =>
+  recordConsequence(ctx, { causeId: memberId, kind })
 
 export const closedRegistrationsHook = consequenceHook.implement(kind, {
   describe: () => ({

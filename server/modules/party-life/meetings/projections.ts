@@ -39,7 +39,7 @@ const endedExemptions = defineUndoableUpdate({
   isRestorable: sql`not exists (select from meetings.exemption o
     where (o.county, o.organisation_id, o.member_id, o.year) = (t.county, t.organisation_id, t.member_id, t.year) and o.ended_on is null)`,
   alsoSet: sql`version = t.version + 1`,
-  describe: (count) => ({ zh: `${count}项长期请假的截止日期随之调整。`, en: `The end of long-term leave (${count}) follows.` }),
+  describe: (count) => ({ zh: `${count}项长期请假的截止日期随之调整。`, en: `The end date of long-term leave (${count}) is adjusted.` }),
 })
 
 const removedChairs = defineUndoableUpdate({

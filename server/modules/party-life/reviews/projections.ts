@@ -18,7 +18,7 @@ export const departedReviewees = defineUndoableUpdate({
   key: ['county', 'organisation_id', 'year', 'member_id'],
   columns: ['has_left'],
   isRestorable: isInOpenReview,
-  describe: () => ({ zh: '尚未结束的民主评议名单随之调整。', en: 'The roster of an open review follows.' }),
+  describe: () => ({ zh: '重新列入尚未结束的民主评议。', en: 'They are listed again in a review that is still open.' }),
 })
 
 /** Marks the members who leave during a review. Their rows stay, because the ballots were issued for the whole roster. */

@@ -9,8 +9,12 @@ const lapsedStates: Readonly<Record<string, readonly string[]>> = { mandate: ['E
 
 /** Returns the notice for a document whose step was corrected afterwards. */
 export function findCorrectionNotice({ entries }: Case, entry: Entry): string | undefined {
-  const next = entries[entries.indexOf(entry) + 1]
-  return next?.step === correctionStep && entry.step !== 'open' ? `${formatDay(next.on)}已作更正或撤销，本文书作废，仅供存档` : undefined
+  const at = entries.indexOf(entry)
+  const earlierIds: unknown[] = entries.slice(0, at + 1).map(({ id }) => id)
+  const correction = entries
+    .slice(at + 1)
+    .find(({ step, answers }) => step === correctionStep && earlierIds.includes(answers['correctedEntryId']))
+  return correction && `${formatDay(correction.on)}已作更正或撤销，本文书作废，仅供存档`
 }
 
 /**

@@ -6,6 +6,7 @@ import { memberChanges } from '#contract/directory/members'
 import {
   type Change,
   type Correction,
+  listActions,
   newCorrectionValues,
   useChangeNotes,
   useCorrectionForm,
@@ -52,8 +53,7 @@ export function ChangeList({ organisationId, query, onCorrected }: ChangeListPro
     </>
   )
   const renderActions = (change: Change) =>
-    change.voided === null &&
-    (change.canAmend ? (['void', 'amend'] as const) : (['void'] as const)).map((action) => (
+    listActions(change).map((action) => (
       <Button key={action} type="link" size="small" onClick={() => setCorrection({ change, action })}>
         {t(`memberChanges.${action}`)}
       </Button>

@@ -6,7 +6,7 @@ export const members = defineFeature({
   pages: {
     members: {
       title: { zh: '党员', en: 'Members' },
-      keywords: 'dangyuan dy 转接组织关系 zhuanjie 党小组 dangxiaozu dxz 变动记录 biandongjilu transfer group',
+      keywords: 'dangyuan dy 转接组织关系 zhuanjie 党小组 dangxiaozu dxz 变动记录 biandongjilu 撤销去世 undo transfer group',
       area: areas.party,
       order: 20,
       path: '/o/:scope/members',

@@ -1,11 +1,13 @@
 /** The branch's member changes (变动记录), where an officer voids a wrong one or corrects its day. */
 import { type ReactElement, useState } from 'react'
+import { Link } from 'wouter'
 import { listMemberChanges } from '#contract/directory/memberChanges'
 import { memberChanges } from '#contract/directory/members'
 import { formatDayWithYear } from '#rules'
 import {
   type Change,
   type Correction,
+  listActions,
   newCorrectionValues,
   useChangeNotes,
   useCorrectionForm,
@@ -77,7 +79,8 @@ function ChangeCard({ change, onCorrect }: { change: Change; onCorrect: (action:
       ))}
       {change.voided === null && (
         <div className="card-acts">
-          {(change.canAmend ? (['void', 'amend'] as const) : (['void'] as const)).map((action) => (
+          {change.awaitsApproval && <Link href="/agreements">{t('memberChanges.progress')}</Link>}
+          {listActions(change).map((action) => (
             <button key={action} type="button" className="button outline small" aria-haspopup="dialog" onClick={() => onCorrect(action)}>
               {t(`memberChanges.${action}`)}
             </button>
@@ -97,15 +100,17 @@ interface CorrectionSheetProps {
 function CorrectionSheet({ organisationId, correction, onClose }: CorrectionSheetProps): ReactElement {
   const answers = useFormValues(() => newCorrectionValues(correction))
   const { effects, obstacle, send, doneText: _doneText, ...form } = useCorrectionForm(organisationId, correction, answers.value)
+  const [summary, ...details] = effects
   return (
     <FormSheet {...form} answers={answers} onSend={send} onClose={onClose}>
       <div aria-live="polite">
         {obstacle !== undefined && <p className="note bad">{obstacle}</p>}
-        {effects.map((effect, n) => (
-          <p key={effect} className={n === 0 ? 'lead' : 'note'}>
-            {effect}
-          </p>
-        ))}
+        {summary !== undefined && <p className="lead">{summary}</p>}
+        <ul className="points">
+          {details.map((effect) => (
+            <li key={effect}>{effect}</li>
+          ))}
+        </ul>
       </div>
     </FormSheet>
   )

@@ -21,7 +21,7 @@ export const members: Feature = {
       href: '/member-changes',
       title: { zh: '变动记录', en: 'Member changes' },
       icon: 'review',
-      keywords: '录错 撤销 更正',
+      keywords: '录错 撤销去世 日期填错 转错了 更正 undo wrong date',
       visible: ({ post }) => post?.role === 'BRANCH_SECRETARY' || post?.role === 'RECORDER',
     },
   ],

@@ -21,16 +21,21 @@ export interface Correction {
 export function useChangeNotes(): (change: Change) => string[] {
   const t = useT()
   const formatDay = (day: string) => t(formatDayWithYear(day))
-  return ({ kind, otherName, paper, enteredOn, voided }) => {
+  return ({ kind, otherName, paper, enteredOn, voided, awaitsApproval }) => {
     const state = voided?.amendedTo ? t('memberChanges.amended', { day: formatDay(voided.amendedTo) }) : t('memberChanges.voided')
     return [
       otherName && t(kind === 'MOVED_IN' ? 'memberChanges.from' : 'memberChanges.to', { name: otherName }),
       paper,
       enteredOn && t('memberChanges.enteredOn', { day: formatDay(enteredOn) }),
+      awaitsApproval && t('memberChanges.pending'),
       voided && t('memberChanges.voidedBy', { state, name: voided.byName, day: formatDay(voided.on), reason: voided.reason }),
     ].filter((line): line is string => Boolean(line))
   }
 }
+
+/** Lists what the user can do with an entry. A pending request must be withdrawn first, so that it is not replaced unnoticed. */
+export const listActions = ({ voided, awaitsApproval, canAmend }: Change): Correction['action'][] =>
+  voided !== null || awaitsApproval ? [] : canAmend ? ['void', 'amend'] : ['void']
 
 const reasons = { void: ['person', 'untrue', 'twice', 'other'], amend: ['date', 'other'] } as const
 

@@ -1,4 +1,4 @@
-/** Corrects a case's last step. The step stays on the timeline, and a further entry says what was corrected and why. */
+/** Corrects a step of a case. The step stays on the timeline, and a further entry says what was corrected and why. */
 import { randomUUID } from 'node:crypto'
 import { type MemberLedgerEntry, type SourceCase } from '#modules/directory/members'
 import { type Consequence, consequenceHook, type Context, type LocalizedText, recordConsequence, type Services, sql } from '#platform'
@@ -13,6 +13,8 @@ import { syncVacancies } from './staffing.ts'
 import { findStepHooks } from './stepHooks.ts'
 
 interface CaseCorrection {
+  /** The entry that was wrong. Its document is void, and so are those issued since. */
+  correctedEntryId: string
   /** The state afterwards. Its time limit starts again. */
   state: string
   /** The entry's label on the timeline. */
@@ -24,7 +26,7 @@ interface CaseCorrection {
 /** Appends a correction to a locked case. The step hook `moved` runs with no added entries, so that it only updates its own copies. */
 async function appendCorrection(ctx: Context, services: Services, detail: CaseDetail, correction: CaseCorrection): Promise<void> {
   const { defined, county } = detail
-  const { state, label, answers } = correction
+  const { correctedEntryId, state, label, answers } = correction
   const [today, { account }] = [dayOf(ctx.now), ctx.caller]
   const entry = {
     id: randomUUID(),
@@ -36,7 +38,7 @@ async function appendCorrection(ctx: Context, services: Services, detail: CaseDe
     on: today,
     at: ctx.now.toISOString(),
     state,
-    answers: { ...answers, [correctionStep]: label },
+    answers: { ...answers, correctedEntryId, [correctionStep]: label },
   }
   const rows = [...detail.rows, entry]
   const closedOn = defined.states[state]?.end === undefined ? null : (detail.closedOn ?? today)
@@ -48,8 +50,6 @@ async function appendCorrection(ctx: Context, services: Services, detail: CaseDe
   emitCaseMoved(ctx, next)
   await findStepHooks(ctx, defined.code)?.moved?.(ctx, services, next, [])
 }
-
-const getEarlierState = ({ rows, life }: CaseDetail): string => rows.findLast(({ state }) => state !== getCaseState(life))?.state ?? ''
 
 /** Finds the case that made a ledger entry. An entry of an earlier release has the case's number in its paper. */
 async function findCaseOfEntry(ctx: Context, services: Services, entry: MemberLedgerEntry): Promise<CaseDetail | undefined> {
@@ -74,8 +74,10 @@ export async function findSourceCase(
   const declared = detail?.defined.correction
   if (detail === undefined || declared === undefined) return undefined
   if ('remedy' in declared) return { obstacle: declared.remedy, effect: declared.remedy, correct: async () => {} }
-  const { defined, number, county, id } = detail
-  const state = on !== undefined ? getCaseState(detail.life) : 'voidedState' in declared ? declared.voidedState : getEarlierState(detail)
+  const { defined, number, county, id, rows } = detail
+  const at = rows.findLastIndex(({ step }) => ('reopens' in declared ? declared.reopens.includes(step) : step !== correctionStep))
+  const voidedState = 'voidedState' in declared ? declared.voidedState : (rows[at - 1]?.state ?? '')
+  const [state, correctedEntryId] = [on === undefined ? voidedState : getCaseState(detail.life), rows[at]?.id ?? '']
   const [name, now, day] = [defined.words, defined.states[state]?.words, formatDayWithYear(on ?? entry.on)]
   const [zh, en] = [`${name.zh}（尾号${number.slice(-4)}）`, `The case “${name.en}” (…${number.slice(-4)})`]
   const answers = on !== undefined && declared.dayField !== undefined ? { [declared.dayField]: on } : {}
@@ -95,12 +97,13 @@ export async function findSourceCase(
     correct: (writeCtx, reason) =>
       writeCtx.as({ ...writeCtx.caller, record: id }, async (caseCtx) => {
         const locked = await readCaseDetail(caseCtx, services, sql`k.county = ${county} and k.id = ${id}`, true)
-        await appendCorrection(caseCtx, services, locked, { state, label: labelOf(reason), answers })
+        await appendCorrection(caseCtx, services, locked, { correctedEntryId, state, label: labelOf(reason), answers })
+        if (on === undefined) await hooks?.voided?.(caseCtx, locked, entry.memberId)
       }),
   }
 }
 
-const [resumedKind, endedKind] = ['cases.case', 'cases.case.ended']
+const [resumedKind, endedKind, placeKind] = ['cases.case', 'cases.case.ended', 'cases.case.place']
 
 /**
  * Takes an automatic step because a person has left or died, and records it. If that change is voided, a case about a member goes on, unless
@@ -116,9 +119,10 @@ export async function applyStepForDeparture(
   const { county, id, defined, life } = detail
   const entryId = randomUUID()
   await applyAutomaticStep(ctx, services, detail, step, entryId, answers)
-  const isFinal = defined.steps[step]?.onDeath === true || Object.values(defined.steps).some(({ room }) => room !== undefined)
-  const kind = isFinal ? endedKind : resumedKind
-  await recordConsequence(ctx, { causeId, kind, record: { county, id }, before: { state: getCaseState(life) }, after: { entryId } })
+  const hasPlaces = Object.values(defined.steps).some(({ room }) => room !== undefined)
+  const finalKind = hasPlaces ? placeKind : defined.steps[step]?.onDeath === true ? endedKind : undefined
+  const resumption = { record: { county, id }, before: { state: getCaseState(life) }, after: { entryId } }
+  await recordConsequence(ctx, finalKind === undefined ? { causeId, kind: resumedKind, ...resumption } : { causeId, kind: finalKind })
 }
 
 async function resumeCase(ctx: Context, { record, before, after }: Consequence, services: Services): Promise<void> {
@@ -128,7 +132,7 @@ async function resumeCase(ctx: Context, { record, before, after }: Consequence, 
   if (detail.rows.at(-1)?.id !== after['entryId']) return
   if ((await findStepHooks(ctx, detail.procedure)?.findReopeningObstacle?.(ctx, detail)) !== undefined) return
   const label = { zh: '党员变动已撤销，恢复办理', en: 'Resumed: the member’s change was voided' }
-  await appendCorrection(ctx, services, detail, { state: String(before['state']), label })
+  await appendCorrection(ctx, services, detail, { correctedEntryId: String(after['entryId']), state: String(before['state']), label })
 }
 
 export const endedCasesHooks = [
@@ -136,11 +140,17 @@ export const endedCasesHooks = [
     describe: (count) => ({ zh: `因此终止的${count}件党务事项恢复办理。`, en: `Party cases that it ended (${count}) are resumed.` }),
     undo: resumeCase,
   }),
+  consequenceHook.implement(placeKind, {
+    describe: (count) => ({
+      zh: `因此退出的${count}项培训报名不能自动恢复，名额可能已递补，请重新报名。`,
+      en: `Class enrolments that it ended (${count}) are not restored, because others may have the places. Enrol again.`,
+    }),
+  }),
   consequenceHook.implement(endedKind, {
     isPrivate: true,
     describe: (count) => ({
-      zh: `因此终止的${count}件报名、预约或申请不能自动恢复，如仍需要请重新提交。`,
-      en: `Enrolments, bookings and requests that it ended (${count}) are not restored. Submit them again if you need them.`,
+      zh: `因此终止的${count}件微心愿、预约或委托不能自动恢复，如仍需要请重新提交。`,
+      en: `Wishes, bookings and mandates that it ended (${count}) are not restored. Submit them again if you need them.`,
     }),
   }),
 ]

@@ -56,6 +56,8 @@ export interface StepHooks {
   bookingWarnings?(ctx: Context, detail: CaseDetail): Promise<LocalizedText[]>
   /** Returns why the ledger entry that this case made cannot be corrected. @param on the corrected day; undefined if the entry is voided */
   findCorrectionObstacle?(ctx: Context, detail: CaseDetail, on: string | undefined): Promise<LocalizedText | undefined>
+  /** Runs when the ledger entry that this case made for a member is voided. */
+  voided?(ctx: Context, detail: CaseDetail, memberId: string): Promise<unknown>
   /** Returns why this closed case cannot go on, such as a newer case about the same member. */
   findReopeningObstacle?(ctx: Context, detail: CaseDetail): Promise<LocalizedText | undefined>
   erased(ctx: Context, detail: Pick<CaseDetail, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>

@@ -1,16 +1,19 @@
 /** Applies a planned correction to the member's record, affiliations and ledger, and to what followed from the change. */
+import { correctMemberChange } from '#contract/directory/memberChanges'
 import { randomUUID } from 'node:crypto'
 import { endSeats } from '#modules/directory/organisations'
 import {
   addJob,
   type Context,
   describeConsequences,
+  hashOfMatter,
   type Job,
   listPostHolders,
   markConsequencesUndone,
   movePosts,
   type Node,
   notifyAll,
+  rejectApprovals,
   type Services,
   sql,
   undoConsequences,
@@ -26,10 +29,10 @@ import { hasActiveRecord, loadMemberAccounts, syncMembershipPosts } from '../mem
 import { endBranchOffices } from '../offices.ts'
 import { encryptPersonalNumbers } from '../personalNumbers.ts'
 import { recountBranch } from '../tallies.ts'
-import { entriesOf, isMove } from './changes.ts'
+import { entriesOf, isMove, matterOf } from './changes.ts'
 import { joinSentences, summarize } from './effects.ts'
 import type { Plan } from './plan.ts'
-import { followRecord, restoreGroup, stayAt, undoDeparture } from './stays.ts'
+import { findLostGroupId, followRecord, restoreGroup, stayAt, undoDeparture } from './stays.ts'
 
 export interface Correction extends Voiding {
   /** The data that was erased when the member left the province. */
@@ -52,9 +55,11 @@ async function voidRegistration(ctx: Context, services: Services, { member, stat
 }
 
 /** Closes the gap between a departure and the change that took it back. */
-async function voidPair(ctx: Context, { change: { entry, arrival } }: Plan, until: string): Promise<void> {
+async function voidPair(ctx: Context, { member, change: { entry, arrival } }: Plan, until: string): Promise<void> {
   if (arrival !== undefined) await deleteStay(ctx, arrival, arrival.on, until)
   await undoDeparture(ctx, entry, until)
+  const groupId = await findLostGroupId(ctx, entry, until)
+  if (groupId !== undefined && hasActiveRecord(member)) await restoreGroup(ctx, entry, groupId)
 }
 
 async function voidStatusChange(
@@ -141,9 +146,9 @@ async function amendStatusChange(ctx: Context, plan: Plan, on: string, voiding: 
 }
 
 async function correctRecord(ctx: Context, services: Services, plan: Plan, correction: Correction): Promise<void> {
-  const { change, counterChange, on } = plan
+  const { change, counterChange, needlessMoves, on } = plan
   if (on !== undefined) return (isMove(change) ? amendMove : amendStatusChange)(ctx, plan, on, correction)
-  await voidLedgerEntries(ctx, [...entriesOf(change), ...(counterChange ? entriesOf(counterChange) : [])], correction)
+  await voidLedgerEntries(ctx, [change, counterChange ?? [], needlessMoves].flat().flatMap(entriesOf), correction)
   if (change.isRegistration) return voidRegistration(ctx, services, plan)
   if (counterChange !== undefined) return voidPair(ctx, plan, counterChange.entry.on)
   return isMove(change) ? voidMove(ctx, services, plan, correction) : voidStatusChange(ctx, services, plan)
@@ -186,6 +191,7 @@ export const applyCorrection = (outer: Context, services: Services, plan: Plan, 
     const { accounts } = await loadMemberAccounts(ctx, services, memberId)
     await correctRecord(ctx, services, plan, correction)
     await plan.sourceCase?.correct(ctx, correction.reason)
+    await rejectApprovals(ctx, sql`t.matter = ${hashOfMatter(correctMemberChange, matterOf(change.entry))}`, '该记录已另行撤销或更正。')
     const ids = consequences.map(({ id }) => id)
     await markConsequencesUndone(ctx, ids)
     if (ids.length > 0) await addJob(ctx, 'members.undoConsequences', { memberId, ids })

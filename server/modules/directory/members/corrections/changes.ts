@@ -1,7 +1,7 @@
 /** Reads a member's ledger as a list of changes, and finds those that rest on an earlier one. */
 import { standingItems } from '#contract/directory/members'
 import type { LocatedMember, StatusValues } from '../currentStatus.ts'
-import { isWholesale, type StoredEntry } from '../ledger.ts'
+import { type StoredEntry } from '../ledger.ts'
 
 /** One thing that happened. A transfer in the province has an entry in each branch. */
 export interface Change {
@@ -16,6 +16,9 @@ export interface Change {
 
 export const entriesOf = ({ entry, arrival }: Change): StoredEntry[] => (arrival === undefined ? [entry] : [entry, arrival])
 export const isMove = ({ entry }: Change): boolean => entry.kind === 'MOVED_OUT'
+
+/** Identifies a change in requests for approval. Both entries of a transfer have the same values. */
+export const matterOf = ({ memberId, recordedAt }: Pick<StoredEntry, 'memberId' | 'recordedAt'>): string[] => [memberId, recordedAt]
 
 /** Derives the earlier status for an entry of an earlier release, which did not store it. */
 function deriveEarlierStatus(entry: StoredEntry, earlier: readonly StoredEntry[], member: LocatedMember): Partial<StatusValues> {
@@ -59,8 +62,9 @@ export function toChanges(entries: readonly StoredEntry[], member: LocatedMember
   return entries.flatMap((entry, n) => {
     if (isArrival(entry)) return []
     const earlierStatus = entry.replaced?.status ?? deriveEarlierStatus(entry, entries.slice(0, n), member)
-    // A roster update records a newcomer as admitted or transferred. An admission by a case has an earlier status.
-    const isRegistration = n === 0 && ['REGISTERED', 'MOVED_IN', 'ADMITTED'].includes(entry.kind) && entry.replaced?.status === undefined
+    // A roster update may record a newcomer as admitted.
+    const isNewcomer = entry.kind === 'ADMITTED' && entry.paper.startsWith('名册更新') && entry.replaced?.status === undefined
+    const isRegistration = n === 0 && (entry.kind === 'REGISTERED' || entry.kind === 'MOVED_IN' || isNewcomer)
     return { entry, arrival: isArrival(entries[n + 1]) ? entries[n + 1] : undefined, earlierStatus, isRegistration }
   })
 }
@@ -83,6 +87,6 @@ export function cancelsOut(earlier: Change, later: Change): boolean {
   const [one, other] = [earlier.entry, later.entry]
   if (isMove(earlier))
     return isMove(later) && other.paper === '' && other.otherId === one.organisationId && other.organisationId === one.otherId
-  if (one.organisationId !== other.organisationId || isWholesale(one)) return false
-  return earlier.isRegistration ? other.kind === 'CORRECTED_OUT' : one.gain < 0 && other.kind === 'CORRECTED_IN'
+  if (earlier.isRegistration) return other.kind === 'CORRECTED_OUT'
+  return one.gain < 0 && other.kind === 'CORRECTED_IN' && one.organisationId === other.organisationId
 }

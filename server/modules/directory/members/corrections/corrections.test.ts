@@ -1,4 +1,5 @@
 /** Tests voiding and amending member changes. server/test/corrections.test.ts compares whole histories. */
+import { putGroup } from '#contract/directory/groups'
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { getCase, openCase } from '#contract/core/cases'
@@ -46,7 +47,7 @@ let department: Person
 let branchCount = 0
 
 beforeAll(async () => {
-  const spareBranches = Array.from({ length: 30 }, (_, n) => ({
+  const spareBranches = Array.from({ length: 40 }, (_, n) => ({
     name: `第${n + 1}党支部`,
     kind: 'BRANCH' as const,
     above: '甲镇党委',
@@ -120,6 +121,9 @@ describe('a death', () => {
     expect(await preview(office, memberId, 'DIED')).toMatchObject({ obstacle: null, needsApproval: true })
     expect(await office.secretary.refusal(correctMemberChange, request)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
     expect((await read(office, memberId)).stage).toBe('FORMER')
+    const listEntries = async () =>
+      (await office.secretary.call(listMemberChanges, { params: { organisationId: office.branch.id }, query: { memberId } })).items
+    expect((await listEntries()).map(({ awaitsApproval }) => awaitsApproval)).toEqual([true, false])
     const [approval] = (await admin.call(listAgreements)).others
     await admin.call(decideAgreement, { params: { agreementId: approval?.id ?? '' }, body: { agreed: true } })
     // Neither the same request nor another one takes effect again.
@@ -128,8 +132,7 @@ describe('a death', () => {
     expect(await read(office, memberId)).toMatchObject({ stage: 'FULL', membership: 'NORMAL', branchSince: '2020-01-01' })
     expect(await listRoster(office, '2026-11-15')).toEqual(['张健在'])
     expect(await readYear(office, 2026)).toEqual({ end: 1, reasons: {}, unexplained: 0 })
-    const { items } = await office.secretary.call(listMemberChanges, { params: { organisationId: office.branch.id }, query: { memberId } })
-    expect(items).toMatchObject([
+    expect(await listEntries()).toMatchObject([
       { kind: 'DIED', voided: { reason: '选错了人', on: today } },
       { kind: 'REGISTERED', voided: null },
     ])
@@ -158,6 +161,7 @@ describe('a death', () => {
     expect(first).toMatch(/本文书作废[^]*2026年10月10日/)
     expect(second).toContain('2026年11月24日')
     expect(second).not.toContain('作废')
+    expect(second).toContain('中共甲镇党委')
   })
 
   test('gives back what it ended, and offers the post and the pass', async () => {
@@ -285,16 +289,113 @@ describe('a day', () => {
   })
 })
 
+describe('after a split and a merger', () => {
+  /** Splits the member off on 1 November, and merges the new branch into a third on 2 January. */
+  async function restructure(name: string) {
+    const [first, last] = [await addBranch(), await addBranch()]
+    const added = await addMember(first, name)
+    const others: string[] = []
+    for (const each of ['一', '二', '三', '四', '五']) others.push((await addMember(first, `${name}${each}`)).memberId)
+    const people = { admin, approver: department }
+    const [id, shortName] = [randomUUID(), `${name}党支部`]
+    await changeOrganisation(testApp.app, people, first.branch.id, '2026-11-01', {
+      kind: 'SPLIT',
+      newId: id,
+      name: `中共${shortName}`,
+      shortName,
+      memberIds: [added.memberId, ...others.slice(0, 2)],
+    })
+    await testApp.catchUp()
+    await changeOrganisation(testApp.app, people, id, '2027-01-02', { kind: 'MERGE', into: last.branch.id })
+    await testApp.catchUp()
+    return { first, last, ...added }
+  }
+
+  test('an earlier death counts in the first branch, can be amended twice, and voiding it restores both transfers', async () => {
+    const { first, last, member, memberId } = await restructure('拆并')
+    const before = await listChanges(last, memberId)
+    await recordDeath(last, member, '2026-10-01')
+    expect((await readYear(first, 2026)).reasons).toMatchObject({ DIED: -1 })
+    await correctChange(last, memberId, 'DIED', { on: '2026-12-10' })
+    expect((await readYear(first, 2026)).reasons).not.toHaveProperty('DIED')
+    await correctChange(last, memberId, 'DIED', { on: '2026-10-05' })
+    await correctChange(last, memberId, 'DIED')
+    expect(await listChanges(last, memberId)).toEqual(before)
+    expect((await fetchYearBalance(admin, last.committee, 2026)).unexplained).toBe(0)
+  })
+
+  test('a double entry can still be voided', async () => {
+    const { first, last, memberId } = await restructure('重并')
+    const { items } = await last.secretary.call(listMemberChanges, { params: { organisationId: last.branch.id }, query: { memberId } })
+    const params = { organisationId: last.branch.id, changeId: items.at(-1)?.id ?? '', correctionId: randomUUID() }
+    await withApproval(admin, () => last.secretary.call(correctMemberChange, { params, body: { reason: '重复登记' } }))
+    expect([await listChanges(last, memberId), await listRoster(first, '2026-10-01')]).toEqual([[], expect.not.arrayContaining(['重并'])])
+  })
+})
+
+test('a corrected day meets the checks of an entered one', async () => {
+  const office = await addBranch()
+  const { member, memberId } = await addMember(office, '陆失联')
+  for (const name of ['陆一', '陆二', '陆三']) await addMember(office, name)
+  await holdResolutionMeeting(await testApp.signIn('RECORDER', office.branch), office.secretary, office.branch, '修村里的路')
+  await recordStatusChange(office, member, 'LOST_CONTACT', { on: today })
+  await recordStatusChange(office, member, 'ABROAD', { on: '2027-01-01' })
+  await recordDeath(office, member, '2027-01-05')
+  const refusals = [
+    preview(office, memberId, 'LOST_CONTACT', '2027-01-02'),
+    ...['1926-01-01', '2027-01-06'].map((on) => preview(office, memberId, 'ABROAD', on)),
+  ]
+  expect((await Promise.all(refusals)).map(({ obstacle }) => obstacle?.zh)).toEqual(
+    ['参加组织生活', '早于入党日期', '党籍终止'].map((text) => expect.stringContaining(text)),
+  )
+})
+
 describe('a transfer', () => {
+  test('from outside is voided after its receipt was sent, and the letter can be used again', async () => {
+    const office = await addBranch()
+    const [receiver, home] = [
+      { who: admin, at: office.committee },
+      { who: office.secretary, at: office.branch },
+    ]
+    const caseId = await transfers.openCaseAs(receiver, 'transfer-in', {
+      issuer: '中共某部队委员会',
+      letterNo: '第17号',
+      issuedOn: today,
+      days: 30,
+      duesUntil: today,
+      person: { name: '卫退役', identityNumber: memberBody().identityNumber, phone: '' },
+      ethnicity: '01',
+      education: '61',
+      stage: 'FULL',
+      joinedOn: '2005-07-01',
+      fullMemberOn: '2006-07-01',
+    })
+    await transfers.acceptTransfer(receiver, caseId, office.branch)
+    await transfers.confirmArrival(home, caseId)
+    await transfers.takeStepAs(receiver, caseId, 'reply')
+    const { items } = await office.secretary.call(listMembers, { params: { organisationId: office.branch.id } })
+    await correctChange(office, items[0]?.id ?? '', 'MOVED_IN')
+    expect([await listRoster(office, today), (await readCase(office, caseId)).state]).toEqual([[], 'ACCEPTED'])
+    await transfers.confirmArrival(home, caseId)
+    expect((await printPapers(office, caseId)).map((text) => text.includes('作废'))).toEqual([true, false])
+    expect((await readYear(office, 2027)).reasons).toEqual({ MOVED_IN: 1 })
+  })
+
   test('that was moved back by hand is reported, and voiding it leaves neither', async () => {
     const [home, other] = [await addBranch(), await addBranch()]
     const { memberId } = await addMember(home, '白转错')
+    const groupId = randomUUID()
+    await home.secretary.call(putGroup, {
+      params: { organisationId: home.branch.id, groupId },
+      body: { name: '第一党小组', memberIds: [memberId], leaderId: null },
+    })
     await move(memberId, other, '2027-01-02')
     await move(memberId, home, '2027-01-06')
     expect(await listFindingNames(home, 'members.reversedChange')).toEqual(['白转错'])
     await correctChange(home, memberId, 'MOVED_OUT')
     expect([(await readYear(home, 2027)).reasons, (await readYear(other, 2027)).reasons]).toEqual([{}, {}])
     expect([await listRoster(home, '2027-01-04'), await listRoster(other, '2027-01-04')]).toEqual([['白转错'], []])
+    expect((await read(home, memberId)).groupId).toBe(groupId)
     expect(await listFindingNames(home, 'members.reversedChange')).toEqual([])
   })
 
@@ -351,6 +452,7 @@ describe('a transfer', () => {
     await settleMemberChanges(testApp)
     expect([await listRoster(office, today), (await readCase(office, caseId)).state]).toEqual([['和未到'], 'ACCEPTED'])
     expect((await printPapers(office, caseId)).map((text) => text.includes('作废'))).toEqual([false, true])
+    expect(await testApp.inside((ctx) => ctx.query(sql`select from dues.letter where member_id = ${memberId}`))).toEqual([])
     await transfers.confirmArrival(actors.home, caseId)
     expect([await listRoster(office, today), (await read(there, memberId)).branchSince]).toEqual([[], today])
   })

@@ -1,12 +1,13 @@
 /** Lists a branch's or a member's changes together with the voided ones. */
 import type { z } from 'zod'
-import type { listMemberChanges, MemberChange } from '#contract/directory/memberChanges'
+import { correctMemberChange, type listMemberChanges, type MemberChange } from '#contract/directory/memberChanges'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { nameOf } from '#modules/directory/organisations'
-import { type Context, type Node, pageByOffset, Scope, sql } from '#platform'
+import { type Context, hashOfMatter, listPendingMatters, type Node, pageByOffset, Scope, sql } from '#platform'
+import { matterOf } from './changes.ts'
 import { hasOwnDay } from './plan.ts'
 
-type Row = Omit<z.output<typeof MemberChange>, 'canAmend'> & { otherId: string | null }
+type Row = Omit<z.output<typeof MemberChange>, 'canAmend' | 'awaitsApproval'> & { otherId: string | null; recordedAt: string }
 
 const dayOfMoment = (column: string) => sql`(${sql.ref(column)} at time zone 'Asia/Shanghai')::date`
 const sharedColumns = sql`county, id, member_id, organisation_id, kind, on_day, paper, other_id, recorded_at, place`
@@ -31,7 +32,7 @@ export async function listChanges(
   const isWanted = sql`county = ${county} and ${isListed}`
   const rows = await ctx.query(sql<Row>`
     select c.id, c.member_id, m.name, c.kind, c.on_day as "on", c.entered_on, c.paper, c.other_id, ${nameOf(sql`c.other_id`)} as other_name,
-      ${dayOfMoment('c.recorded_at')} as recorded_on, c.voided
+      ${dayOfMoment('c.recorded_at')} as recorded_on, c.recorded_at::text, c.voided
     from (
       select ${sharedColumns}, entered_on, null::jsonb as voided, null::timestamptz as voided_at from members.change where ${isWanted}
       union all
@@ -40,5 +41,13 @@ export async function listChanges(
       from members.voided_change where ${isWanted}) c,
       members.name_in_ledger(c.county, c.member_id, c.organisation_id) m(name)
     where strpos(m.name, ${q}) > 0 order by c.place desc, c.voided_at desc ${clause}`)
-  return toPage(rows.map(({ otherId, ...row }) => ({ ...row, canAmend: row.voided === null && hasOwnDay({ kind: row.kind, otherId }) })))
+  const hashOf = (row: Row) => hashOfMatter(correctMemberChange, matterOf(row))
+  const pending = await listPendingMatters(ctx, rows.map(hashOf))
+  return toPage(
+    rows.map((row) => {
+      const { otherId: _otherId, recordedAt: _recordedAt, ...change } = row
+      const counts = row.voided === null
+      return { ...change, canAmend: counts && hasOwnDay(row), awaitsApproval: counts && pending.has(hashOf(row).toString('hex')) }
+    }),
+  )
 }

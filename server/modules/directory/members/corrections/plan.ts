@@ -17,7 +17,7 @@ import { dayOf, formatDayWithYear } from '#rules'
 import { withTreeScope } from '../branchScope.ts'
 import { findLocatedMember, type LocatedMember, type StatusValues } from '../currentStatus.ts'
 import { describeDayConflict, findDayConflict } from '../departureDay.ts'
-import { isWholesale, listLedgerEntries, type StoredEntry } from '../ledger.ts'
+import { isRestructuring, isWholesale, listLedgerEntries, type StoredEntry } from '../ledger.ts'
 import { cancelsOut, type Change, entriesOf, isMove, restsOn, toChanges } from './changes.ts'
 
 /** The case that decided an entry. */
@@ -46,6 +46,8 @@ export interface Plan {
   on: string | undefined
   /** A later change that only took this one back. It is voided too, and the member's status stays. */
   counterChange: Change | undefined
+  /** The transfers by which a merger or split took along a record whose registration is voided. */
+  needlessMoves: Change[]
   /** The status fields that the correction sets. */
   status: Partial<StatusValues>
   /** The branch of the entry, the other branch of a transfer, and the branch that holds the member's record. */
@@ -66,7 +68,7 @@ export const hasOwnDay = ({ kind, otherId }: Pick<StoredEntry, 'kind' | 'otherId
   kind === 'MOVED_IN' ? otherId !== null : !['REGISTERED', 'ADMITTED', 'MADE_FULL', 'CORRECTED'].includes(kind)
 
 /** Finds why a change of this kind is not corrected here. */
-function findKindObstacle({ change, on }: Plan): LocalizedText | undefined {
+function findKindObstacle({ change, on, member, status }: Plan): LocalizedText | undefined {
   const { entry, earlierStatus, isRegistration } = change
   if (isWholesale(entry))
     return say(
@@ -78,6 +80,11 @@ function findKindObstacle({ change, on }: Plan): LocalizedText | undefined {
       '该记录来自流动党员登记，请在“流动党员”中更新联系情况。',
       'This entry comes from a floating registration. Update it under “Floating members”.',
     )
+  if (member.mobility === 'FLOW_OUT' && status.mobility === 'ABROAD')
+    return say(
+      '该党员此后已登记为流动党员，请先在“流动党员”中办理返回。',
+      'The member has since been registered as floating. End that registration first.',
+    )
   if (on === undefined ? !isRegistration && !isMove(change) && Object.keys(earlierStatus).length === 0 : !hasOwnDay(entry))
     return say('该项内容请在党员信息中直接修改，并填写更正原因。', 'Edit this in the member’s record, and give a reason.')
   return undefined
@@ -85,17 +92,17 @@ function findKindObstacle({ change, on }: Plan): LocalizedText | undefined {
 
 /** Names a later change, unless it was made outside the caller's scope. */
 async function describeLaterChange(ctx: Context, scope: Scope, { entry }: Change): Promise<LocalizedText> {
-  const branch = await findNode(ctx, entry.organisationId)
-  if (branch === undefined || !scope.contains(branch.path))
-    return say(
-      '该党员此后在其他支部还有变动。请联系上级党组织，先撤销其后的变动。',
-      'The member has a later change in another branch. Ask the superior organisation to void that first.',
-    )
   const [day, { zh, en }] = [formatDayWithYear(entry.on), memberChanges.words[entry.kind]]
   if (isWholesale(entry))
     return say(
       `该党员已于${day.zh}随党组织转移，此前的变动不能再撤销或更正。请按现状办理转接，或在党员信息中更正党籍状态。`,
       `The member moved with their branch on ${day.en}, so earlier changes are final. Transfer them, or correct their status in their record.`,
+    )
+  const branch = await findNode(ctx, entry.organisationId)
+  if (branch === undefined || !scope.contains(branch.path))
+    return say(
+      '该党员此后在其他支部还有变动。请联系上级党组织，先撤销其后的变动。',
+      'The member has a later change in another branch. Ask the superior organisation to void that first.',
     )
   return say(
     `此后还有${day.zh}的“${zh}”记录。请先撤销该记录，办完本项后再重新登记。`,
@@ -115,23 +122,26 @@ function findBranchObstacle({ change, counterChange, on, branch, home, member }:
       : undefined
   if (member.hasLeftProvince || !scope.contains(home.path) || (on !== undefined && home.county !== branch.county))
     return say('该党员已转出，请由其现所在党组织办理。', 'The member has been transferred. Their current organisation must handle this.')
-  if (home.ended && on === undefined && !change.isRegistration)
+  if (home.ended && (on === undefined || on > change.entry.on) && !change.isRegistration)
     return say(
-      `${home.name}已撤销。请上级党组织先在党员信息中将其转至现有支部，再撤销本项。`,
+      `${home.name}已撤销。请上级党组织先在党员信息中将其转至现有支部，再办理本项。`,
       `${home.name} has been dissolved. The superior organisation must first transfer the record to an active branch.`,
     )
   return undefined
 }
 
-/** Finds why the corrected day is impossible. @param earlier the member's changes before this one */
-function findDayObstacle({ change, member, on }: Plan, earlier: readonly Change[], today: string): LocalizedText | undefined {
+/** Finds why the corrected day is impossible. @param changes all of the member's */
+function findDayObstacle({ change, member, on }: Plan, changes: readonly Change[], today: string): LocalizedText | undefined {
   const { entry } = change
   if (on === undefined) return undefined
   if (on === entry.on && entry.enteredOn === null)
     return say('所填日期与原日期相同，请填写正确日期。', 'This is the recorded date. Enter the right one.')
   if (on > today) return say('日期不能晚于今天。', 'The date cannot be in the future.')
-  if (entry.gain !== 0 && on < (member.joinedOn ?? ''))
-    return say('该日期早于入党日期，请核对年份。', 'This is before the joining date. Check the year.')
+  if (on < (member.joinedOn ?? '')) return say('该日期早于入党日期，请核对年份。', 'This is before the joining date. Check the year.')
+  const end = member.stage === 'FORMER' ? changes.findLast(({ earlierStatus }) => 'membership' in earlierStatus) : undefined
+  if (end !== undefined && end !== change && on > end.entry.on)
+    return say('该日期晚于其党籍终止的日期，请核对。', 'This is after their membership ended. Check the date.')
+  const earlier = changes.slice(0, changes.indexOf(change))
   // A registration that this change moved back has no stated day either.
   const entries = earlier
     .flatMap(entriesOf)
@@ -168,7 +178,11 @@ async function buildPlan(ctx: Context, services: Services, scope: Scope, memberI
   const change = choose(changes)
   if (change === undefined) return undefined
   const { entry, arrival } = change
-  const [next, ...others] = changes.slice(changes.indexOf(change) + 1).filter((later) => restsOn(later, change))
+  const dependents = changes.slice(changes.indexOf(change) + 1).filter((later) => restsOn(later, change))
+  const needlessMoves = dependents.filter(
+    (later) => change.isRegistration && isRestructuring(later.entry) && entry.county === member.county,
+  )
+  const [next, ...others] = dependents.filter((later) => !needlessMoves.includes(later))
   const isPair = on === undefined && next !== undefined && cancelsOut(change, next) && !(change.isRegistration && others.length > 0)
   const counterChange = isPair ? next : undefined
   const isLast = others.length === 0 && !change.isRegistration
@@ -179,6 +193,7 @@ async function buildPlan(ctx: Context, services: Services, scope: Scope, memberI
     change,
     on,
     counterChange,
+    needlessMoves,
     status: isPair && !change.isRegistration ? {} : getCorrectedStatus(change, on),
     branch: await getNode(ctx, entry.organisationId),
     otherBranch: arrival && (await getNode(ctx, arrival.organisationId)),
@@ -194,7 +209,7 @@ async function buildPlan(ctx: Context, services: Services, scope: Scope, memberI
     (next === undefined || isPair ? undefined : await describeLaterChange(ctx, scope, others.at(-1) ?? next)) ??
     findBranchObstacle(plan, scope) ??
     (change.isRegistration ? await ctx.hooks.find(registrationObstacleHook)?.(ctx, memberId) : undefined)
-  const dayObstacle = obstacle ? undefined : findDayObstacle(plan, changes.slice(0, changes.indexOf(change)), dayOf(ctx.now))
+  const dayObstacle = obstacle ? undefined : findDayObstacle(plan, changes, dayOf(ctx.now))
   return { ...plan, obstacle: obstacle ?? dayObstacle, isDayImpossible: dayObstacle !== undefined }
 }
 

@@ -25,6 +25,15 @@ const maxDaysAway = 60
 const hasTwin = sql`exists (
   select from (select * from members.member where plain = m.plain and born_on = m.born_on offset 0) t where t.county = m.county and t.id <> m.id)`
 
+/** Earlier releases did not keep the entered day of a death. They used the day of the member's arrival instead. */
+const mayHaveArrivalDay = sql`(c.replaced is null and c.kind in ('DIED', 'OTHER_END') and c.gain < 0 and exists (
+  select from members.change e where e.county = c.county and e.member_id = c.member_id and e.place < c.place and e.gain > 0 and e.on_day = c.on_day))`
+
+/** The member's record was given a later day of joining the branch than their transfer has. */
+const hasOtherBranchSince = sql`(c.kind = 'MOVED_IN' and c.other_id is not null and not exists (
+  select from members.affiliation a where a.county = c.county and a.member_id = c.member_id and a.organisation_id = c.organisation_id
+    and a.valid_from <= c.on_day and coalesce(a.valid_to >= c.on_day, true)))`
+
 export const ledgerRules: readonly QualityRule[] = [
   entryRule(
     {
@@ -48,12 +57,10 @@ export const ledgerRules: readonly QualityRule[] = [
       key: 'members.replacedDay',
       label: { zh: '变动日期未按填报日期登记', en: 'A change is not recorded on the day that was entered' },
       remedy: {
-        zh: '填报日期早于该党员的上一项变动。请核对两项变动的日期，更正有误的一项。',
-        en: 'The day that was entered is before the member’s previous change. Check both, and correct the wrong one.',
+        zh: '填报的日期与该党员的其他记录不符。请核对各项变动的日期，更正有误的一项。',
+        en: 'The day that was entered contradicts the member’s other records. Check the dates of their changes, and correct the wrong one.',
       },
     },
-    // Earlier releases did not keep the entered day. They used the day of the member's arrival instead.
-    sql`(c.entered_on is not null or (c.replaced is null and c.kind in ('DIED', 'OTHER_END') and c.gain < 0 and exists (
-      select from members.change e where e.county = c.county and e.member_id = c.member_id and e.place < c.place and e.gain > 0 and e.on_day = c.on_day)))`,
+    sql`(c.entered_on is not null or ${mayHaveArrivalDay} or ${hasOtherBranchSince})`,
   ),
 ]

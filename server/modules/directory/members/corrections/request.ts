@@ -17,15 +17,16 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { maskIdentity, maskPhone } from '#rules'
+import { dayOf, listRecordWarnings, maskIdentity, maskPhone } from '#rules'
 import { assertNoPendingDecision, withTreeScope } from '../branchScope.ts'
 import { memberCountDelta } from '../change.ts'
+import { checkDates } from '../dates.ts'
 import { recordImpossibleDay } from '../ledger.ts'
 import { assertNoProtectedPost, getApproverPermission, loadMemberAccounts } from '../membership.ts'
 import { parseIdentityNumber } from '../personalNumbers.ts'
 import { assertIdentityNumberFree } from '../uniqueIdentity.ts'
 import { applyCorrection, type Correction } from './apply.ts'
-import { type Change, entriesOf, isMove } from './changes.ts'
+import { type Change, entriesOf, isMove, matterOf } from './changes.ts'
 import { describeOtherEffects, describeRecordEffects, joinSentences, summarize } from './effects.ts'
 import { type Plan, planCorrection } from './plan.ts'
 
@@ -75,10 +76,27 @@ async function findApprovalNode(ctx: Context, { change: { entry }, branch, other
 const needsIdentityNumber = ({ member, change, counterChange, on }: Plan): boolean =>
   member.hasLeftProvince && isMove(change) && counterChange === undefined && on === undefined
 
-/** @throws DomainError WRONG_STATE if a case about the member is open, ASK_SUPERIOR if they would keep a post that the caller cannot end */
-async function assertMemberMayLeave(ctx: Context, services: Services, { member, change, counterChange, on, status, home }: Plan) {
+/** The former branch must not learn that the new one has a case. @throws DomainError WRONG_STATE */
+const assertNoOpenCase = (ctx: Context, home: Node, memberId: string): Promise<void> =>
+  assertNoPendingDecision(ctx, home, memberId).catch((error: unknown) => {
+    if (!(error instanceof DomainError)) throw error
+    throw ctx.scope.contains(home.path)
+      ? domainError(
+          'WRONG_STATE',
+          '该党员有未办结的党籍变动或组织处置，请先办结或撤回。',
+          'This member has an open status change or disposition. Close or withdraw it first.',
+        )
+      : domainError('WRONG_STATE', `该记录须由${home.name}办理撤销，请与其联系。`, `${home.name} must void this entry. Contact them.`)
+  })
+
+/**
+ * Applies the checks of an ordinary change to the result of a void.
+ * @throws DomainError WRONG_STATE if a case about the member is open, DATES_DISAGREE, ASK_SUPERIOR if they have a post that the caller cannot end
+ */
+async function assertVoidAllowed(ctx: Context, services: Services, { member, change, counterChange, on, status, home }: Plan) {
   if (on !== undefined) return
-  if (change.isRegistration || (isMove(change) && counterChange === undefined)) await assertNoPendingDecision(ctx, home, member.memberId)
+  if ('joinedOn' in status || 'fullMemberOn' in status || 'contact' in status) checkDates({ ...member, ...status }, dayOf(ctx.now))
+  if (change.isRegistration || (isMove(change) && counterChange === undefined)) await assertNoOpenCase(ctx, home, member.memberId)
   if (memberCountDelta(member, { ...member, ...status }) < 0)
     assertNoProtectedPost(ctx, home, await loadMemberAccounts(ctx, services, member.memberId))
 }
@@ -102,7 +120,7 @@ export async function previewCorrection(
   })
   if (plan === undefined || plan.obstacle !== undefined) return refuse(plan?.obstacle)
   try {
-    await assertMemberMayLeave(ctx, services, plan)
+    await assertVoidAllowed(ctx, services, plan)
   } catch (error) {
     if (!(error instanceof DomainError)) throw error
     return refuse(error.sentence)
@@ -116,7 +134,7 @@ export async function previewCorrection(
 }
 
 /** @throws DomainError INVALID, IDENTITY_NUMBER_INVALID, IDENTITY_NUMBER_TAKEN if the person has a newer record */
-async function getErasedData(ctx: Context, services: Services, branch: Node, input: Input): Promise<Correction['erased']> {
+async function getErasedData(ctx: Context, services: Services, { branch }: Plan, input: Input): Promise<Correction['erased']> {
   const { identityNumber: typed = '', phone = null, address = '' } = input
   if (typed === '')
     throw validationError(
@@ -140,21 +158,23 @@ async function requireCorrectionApproval(
 ): Promise<void> {
   const node = await findApprovalNode(ctx, plan)
   if (node === undefined) return
-  const { accounts, posts } = await loadMemberAccounts(ctx, services, plan.member.memberId)
+  const { memberId, gender, bornOn } = plan.member
+  const { accounts, posts } = await loadMemberAccounts(ctx, services, memberId)
   const numbers = erased && [maskIdentity(erased.identityNumber), maskPhone(erased.phone)].filter(Boolean).join('，')
   const { zh, en } = joinSentences([
     summarize(plan),
     ...describeRecordEffects(plan),
     ...(numbers === undefined ? [] : [{ zh: `重新填写的号码：${numbers}。`, en: `Numbers entered again: ${numbers}.` }]),
+    ...(erased === undefined ? [] : listRecordWarnings({ gender, bornOn, identityNumber: erased.identityNumber })),
   ])
   await requireApproval(ctx, services, {
     operation: correctMemberChange,
     needs: getApproverPermission(posts),
     node,
-    about: { zh: `${plan.branch.name}录入有误：${zh}原因：${reason}`, en: `Entry error at ${plan.branch.name}: ${en} Reason: ${reason}` },
+    about: { zh: `${plan.branch.name}录入有误（${reason}）。${zh}`, en: `Entry error at ${plan.branch.name} (${reason}). ${en}` },
     beside: joinSentences(describeOtherEffects(ctx, plan)),
     asked,
-    matter: [plan.change.entry.id],
+    matter: matterOf(plan.change.entry),
     concerns: accounts,
   })
 }
@@ -189,8 +209,8 @@ export async function correctChange(
     const { zh, en } = plan?.obstacle ?? alreadyCorrected
     throw plan?.isDayImpossible === true ? validationError('DATES_DISAGREE', 'body.on', zh, en) : domainError('WRONG_STATE', zh, en)
   }
-  await assertMemberMayLeave(ctx, services, plan)
-  const erased = needsIdentityNumber(plan) ? await getErasedData(ctx, services, plan.branch, body) : undefined
+  await assertVoidAllowed(ctx, services, plan)
+  const erased = needsIdentityNumber(plan) ? await getErasedData(ctx, services, plan, body) : undefined
   const correction = { correctionId, reason, erased }
   await requireCorrectionApproval(ctx, services, plan, correction, { params: { organisationId: node.id, changeId, correctionId }, body })
   await applyCorrection(ctx, services, plan, correction)

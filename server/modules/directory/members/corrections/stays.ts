@@ -18,12 +18,6 @@ export async function undoDeparture(ctx: Context, entry: StoredEntry, until: str
   if (registration !== undefined) await setRegistrationDay(ctx, entry, registration)
 }
 
-interface Restructuring {
-  kind: 'MERGE' | 'SPLIT'
-  otherId: string
-  effectiveOn: string
-}
-
 /**
  * Makes the transfers that a member missed while off the roster: a merger or split moved only their record.
  * @param entry the departure that was just undone
@@ -35,17 +29,22 @@ export async function followRecord(ctx: Context, entry: StoredEntry, branch: Nod
   const { memberId } = entry
   let from = branch
   while (from.id !== home.id) {
-    const step = await ctx.find(sql<Restructuring>`
-      select kind, other_id, effective_on from organisations.change
-      where organisation_id = ${from.id} and (kind = 'MERGE' or (kind = 'SPLIT' and other_id = ${home.id})) order by kind desc limit 1`)
-    const on = step?.effectiveOn ?? dayOf(ctx.now)
+    // A transfer that the departure had voided comes first. Otherwise the branch was merged afterwards.
+    const step = await ctx.find(sql<Pick<StoredEntry, 'on' | 'paper'> & { otherId: string }>`
+      select on_day as "on", paper, other_id from members.voided_change
+      where county = ${from.county} and member_id = ${memberId} and organisation_id = ${from.id} and kind = 'MOVED_OUT' and on_day > ${entry.on}
+        and paper = any(${Object.values(restructuringPapers)}::text[])
+      union all
+      select effective_on, ${restructuringPapers.merged}, other_id from organisations.change where organisation_id = ${from.id} and kind = 'MERGE'
+      order by 1 limit 1`)
+    const on = step?.on ?? dayOf(ctx.now)
     if (on > until) break
     const to = (step && (await findNode(ctx, step.otherId))) ?? home
     // A member who arrived after a backdated merger moves on their day of arrival, as in the merger itself.
     const { day: since } = await ctx.get(sql<{ day: string }>`
       select greatest(${on}::date, max(on_day)) as day from members.change
       where member_id = ${memberId} and county = ${from.county} and id <> ${entry.id} and (gain <> 0 or kind = 'MOVED_IN')`)
-    const move = { on: since, paper: step === undefined ? '' : restructuringPapers[step.kind === 'MERGE' ? 'merged' : 'split'] }
+    const move = { on: since, paper: step?.paper ?? '' }
     await endStay(ctx, stayAt(from, memberId), since)
     await startStay(ctx, stayAt(to, memberId), since)
     await recordMemberChange(ctx, { ...stayAt(from, memberId), ...move, kind: 'MOVED_OUT', gain: entry.gain, otherId: to.id })
@@ -53,6 +52,15 @@ export async function followRecord(ctx: Context, entry: StoredEntry, branch: Nod
     from = to
   }
   return from
+}
+
+/** Finds the group that a member left with this entry, if they have been back since `day` without one. */
+export async function findLostGroupId(ctx: Context, entry: StoredEntry, day: string): Promise<string | undefined> {
+  const isInStay = sql`county = ${entry.county} and member_id = ${entry.memberId} and organisation_id = ${entry.organisationId}`
+  const back = await ctx.find(sql<{ earlierId: string | null }>`
+    select (select group_id from members.affiliation where ${isInStay} and valid_to = ${day} order by valid_from desc limit 1) as earlier_id
+    from members.affiliation where ${isInStay} and valid_from = ${day} and valid_to is null and group_id is null`)
+  return back && (entry.replaced?.groupId ?? back.earlierId ?? undefined)
 }
 
 /** Puts a member back into their group, unless it has been dissolved. @param groupId default: that of their current affiliation */

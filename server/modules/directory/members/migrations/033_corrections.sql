@@ -26,6 +26,8 @@ create index voided_change_member on members.voided_change (county, member_id);
 create index voided_change_organisation on members.voided_change (county, organisation_id);
 comment on table members.voided_change is 'Rows of members.change that were entered by mistake, with the columns that they had there. Only a locked year still counts them.';
 comment on column members.voided_change.id is 'Its id in members.change, or a new one if the amended entry has kept that id.';
+comment on column members.voided_change.gain is 'What it added to the members of the branch: 1, 0 or -1.';
+comment on column members.voided_change.paper is 'Title or number of its document.';
 comment on column members.voided_change.place is 'Its place in members.change.';
 comment on column members.voided_change.correction_id is 'The request that voided it.';
 comment on column members.voided_change.amended_to is 'The day of the entry that replaced it; empty if none did.';
