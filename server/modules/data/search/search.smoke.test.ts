@@ -160,6 +160,10 @@ test("an answer's button leads only to a page that the asker may open", async ()
   expect((await first(member, '党员去世了怎么办'))?.link).toMatch(/^\/ask\?/)
 })
 
+test.each(['录错了', '撤销去世', '日期填错', '转错了'])('"%s" leads to the manual on corrections', async (q) => {
+  expect((await find(secretary, q)).slice(0, 3).map(({ link }) => link)).toContainEqual(expect.stringMatching(/^\/help\/corrections\.md/))
+})
+
 test("a question about one's dues is answered from one's own ledger", async () => {
   const branch = app.node('甲村党支部')
   await appointDuesClerks(secretary, branch)
