@@ -64,6 +64,16 @@ test('a secretary undoes a wrong death in five taps, and a lost answer does not 
   await card.getByText(/^已撤销（李阿普.*选错了人$/).waitFor()
   await saveScreenshot(page, 'corrections-phone-list')
   expect(await office.secretary.call(getMember, member)).toMatchObject({ membership: 'NORMAL', changes: [{ kind: 'REGISTERED' }] })
+
+  await page.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
+  await page.reload()
+  await page
+    .getByRole('region', { name: /^普发兴 登记入册/ })
+    .getByRole('button', { name: '撤销' })
+    .click()
+  await sheet.getByRole('radio', { name: '重复登记' }).check()
+  await saveScreenshot(page, 'corrections-phone-elder')
+  expect(await a11yViolations(page, 'elder')).toEqual([])
 })
 
 test('the console previews a corrected day, and says why an impossible one is refused', async () => {

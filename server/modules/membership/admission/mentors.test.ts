@@ -83,6 +83,14 @@ test('after the only mentor has died, the branch must name another before a late
   expect((await print(id, 'examination')).match(/考察人：.../g)).toEqual(['考察人：邓有才', '考察人：赵永康'])
 })
 
+test('a mentor who was entered today and died 200 days ago cannot sign an examination of 10 days ago', async () => {
+  const id = await startAdmission('联系试九', stepNumber.assignMentors)
+  const [memberId = ''] = await registerMembers(actors.secretary, actors.branch, 1, { name: '杨有福' })
+  await take(actors, id, 'mentor', { mentor: { memberId, name: '杨有福' } })
+  await recordDeath(testApp, actors.branch, memberId, addDays(today, -200))
+  expect(await getStepError(id, 'examine', { examinedOn: addDays(today, -10), findings })).toContain('更换培养联系人')
+})
+
 test('a death that is recorded late removes the mentor from the examinations after it', async () => {
   const id = await startAdmission('联系试二', stepNumber.assignMentors)
   const [mentor, secondMentor] = [await addMember('周德明'), await addMember('钟玉芳')]
