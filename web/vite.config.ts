@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
-import { defineConfig, parseSync, type Plugin, type Rolldown } from 'vite'
+import { defineConfig, parseSync, type Plugin, type ResolveModulePreloadDependenciesFn, type Rolldown } from 'vite'
 import { minBrowserVersions, minBrowserNames } from './browsers.ts'
 import { tokensCss } from './shared/tokens.ts'
 
@@ -163,6 +163,24 @@ const precacheList: Plugin = {
   },
 }
 
+/** Each chunk's direct imports, by file name. */
+const importsOf = new Map<string, readonly string[]>()
+
+const recordImports: Plugin = {
+  name: 'recordImports',
+  generateBundle(_options, bundle) {
+    for (const part of Object.values(bundle)) if (part.type === 'chunk') importsOf.set(part.fileName, part.imports)
+  },
+}
+
+/** Drops the files that a chunk has already loaded from the preload lists of its lazy imports. */
+const resolveDependencies: ResolveModulePreloadDependenciesFn = (_file, dependencies, { hostId, hostType }) => {
+  if (hostType === 'html') return dependencies
+  const loaded = new Set([hostId])
+  for (const each of loaded) for (const next of importsOf.get(each) ?? []) loaded.add(next)
+  return dependencies.filter((file) => !loaded.has(file))
+}
+
 /** The contract files that the phone's first page uses. Any other loads with the pages that import it. */
 const firstVisitFiles = [
   'node',
@@ -209,7 +227,7 @@ export default defineConfig({
   root: resolvePath('.'),
   base: '/',
   publicDir: resolvePath('public'),
-  plugins: [react(), tokens, styleNonce, loadingPlaceholder, stripContract, precacheList],
+  plugins: [react(), tokens, styleNonce, loadingPlaceholder, stripContract, recordImports, precacheList],
   build: {
     outDir: resolvePath(isIntranet ? 'intranet/dist' : 'dist'),
     emptyOutDir: true,
@@ -219,7 +237,7 @@ export default defineConfig({
     license: { fileName: '.vite/license.json' },
     reportCompressedSize: false,
     chunkSizeWarningLimit: 2000,
-    modulePreload: { polyfill: false },
+    modulePreload: { polyfill: false, resolveDependencies },
     rolldownOptions: {
       input: isIntranet
         ? { intranet: resolvePath('intranet/index.html') }
