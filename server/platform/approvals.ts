@@ -107,11 +107,12 @@ const hashOfRequest = ({ operation, asked, fetched, about }: ApprovalRequest): B
 /** Returns the column `matter` of the requests for an operation with this `ApprovalRequest.matter`. */
 export const hashOfMatter = ({ id }: Operation, matter: readonly unknown[]): Buffer => hashOf([id, matter])
 
-/** Lists which of these `hashOfMatter` values have a pending request by any user, in hex. */
-export async function listPendingMatters(ctx: Context, hashes: readonly Buffer[]): Promise<Set<string>> {
-  const rows = await ctx.query(sql<{ matter: string }>`
-    select encode(matter, 'hex') as matter from platform.agreement where state = 'ASKED' and good_until > ${ctx.now} and matter = any(${hashes}::bytea[])`)
-  return new Set(rows.map(({ matter }) => matter))
+/** Maps those of these `hashOfMatter` values that have a pending request, in hex, to the requester's account. */
+export async function listPendingMatters(ctx: Context, hashes: readonly Buffer[]): Promise<Map<string, string>> {
+  const rows = await ctx.query(sql<{ matter: string; accountId: string }>`
+    select encode(matter, 'hex') as matter, account_id from platform.agreement
+    where state = 'ASKED' and good_until > ${ctx.now} and matter = any(${hashes}::bytea[])`)
+  return new Map(rows.map(({ matter, accountId }) => [matter, accountId]))
 }
 
 /** Finds and locks the caller's equal request, if it is pending or approved. */

@@ -43,7 +43,7 @@ export { phoneChangeHook, type PhoneChangeHooks } from './phoneChanges.ts'
 export { listJoinDates } from './joinDates.ts'
 export { listLedgerEntries, recordMemberChange, type StoredEntry as MemberLedgerEntry } from './ledger.ts'
 export { describeDayConflict, findDayConflict } from './departureDay.ts'
-export { registrationObstacleHook, type SourceCase, sourceCaseHook } from './corrections/plan.ts'
+export { registrationObstacleHook, type SourceCase, sourceCaseHook, wrongBranchRecordsHook } from './corrections/plan.ts'
 export {
   findMemberStatus,
   isOutOfContact,

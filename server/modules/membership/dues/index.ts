@@ -1,9 +1,9 @@
 /** Dues (党费): the amount each member pays, and each organisation's ledger, exact to the 分. */
 import { caseStepsHook } from '#modules/core/cases'
-import { registrationObstacleHook } from '#modules/directory/members'
+import { registrationObstacleHook, wrongBranchRecordsHook } from '#modules/directory/members'
 import { openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
-import { findPaymentsOfMember, getDissolutionBlockers } from './ledgerGuards.ts'
+import { describeDuesSince, findPaymentsOfMember, getDissolutionBlockers } from './ledgerGuards.ts'
 import { reliefHooks } from './relief.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
@@ -30,6 +30,7 @@ export const dues: Module = {
     caseStepsHook.implement('dues-relief', reliefHooks),
     openWorkHook.implement('dues', getDissolutionBlockers),
     registrationObstacleHook.implement(findPaymentsOfMember),
+    wrongBranchRecordsHook.implement(describeDuesSince),
   ],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }

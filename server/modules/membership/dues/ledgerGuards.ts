@@ -60,3 +60,20 @@ export async function findPaymentsOfMember(ctx: Context, memberId: string): Prom
     en: 'This record has dues payments. For a double entry, void the record without any, or first rebook the payments to the one that stays.',
   }
 }
+
+/** Names the assessments and payments that a branch has recorded for a member since `day`. Money stays in the ledger that holds it. */
+export async function describeDuesSince(ctx: Context, memberId: string, { county, id, name }: Node, day: string): Promise<LocalizedText[]> {
+  const { isAssessed, hasPaid } = await ctx.get(sql<Record<'isAssessed' | 'hasPaid', boolean>>`
+    select exists (select from dues.assessment where county = ${county} and member_id = ${memberId} and on_day >= ${day}) as is_assessed,
+      exists (select from dues.entry e where organisation_id = ${id} and member_id = ${memberId} and on_day >= ${day} and reverses is null
+        and not exists (select from dues.entry r where r.reverses = e.id)) as has_paid`)
+  const assessed = {
+    zh: '转接之后核定的党费标准仍然有效，有误的请重新核定。',
+    en: 'The dues assessed since the transfer still apply. Assess them again if they are wrong.',
+  }
+  const paid = {
+    zh: `${name}已收取其党费：请该支部冲销并移交款项，由原支部补记。`,
+    en: `${name} has collected their dues. It must reverse the payment and hand over the money, which the home branch then records.`,
+  }
+  return [...(isAssessed ? [assessed] : []), ...(hasPaid ? [paid] : [])]
+}

@@ -178,7 +178,12 @@ async function notifyOfCorrection(
     await notifyAll(
       ctx,
       officers.filter((officer) => officer !== ctx.account.id && !accounts.includes(officer)),
-      { ...notice, body: summarize(plan), because: { zh: `您负责${name}。`, en: `You manage ${name}.` }, href: '/member-changes' },
+      {
+        ...notice,
+        body: joinSentences([summarize(plan), ...plan.followUps]),
+        because: { zh: `您负责${name}。`, en: `You manage ${name}.` },
+        href: '/member-changes',
+      },
     )
   }
 }

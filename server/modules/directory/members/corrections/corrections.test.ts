@@ -47,7 +47,7 @@ let department: Person
 let branchCount = 0
 
 beforeAll(async () => {
-  const spareBranches = Array.from({ length: 40 }, (_, n) => ({
+  const spareBranches = Array.from({ length: 50 }, (_, n) => ({
     name: `第${n + 1}党支部`,
     kind: 'BRANCH' as const,
     above: '甲镇党委',
@@ -333,6 +333,45 @@ describe('after a split and a merger', () => {
   })
 })
 
+describe('after a branch has ended', () => {
+  const end = async ({ branch }: BranchOffice, change: Parameters<typeof changeOrganisation>[4]) => {
+    await changeOrganisation(testApp.app, { admin, approver: department }, branch.id, '2026-12-01', change)
+    await testApp.catchUp()
+  }
+
+  test('a member whose death is voided leaves it on the day of its dissolution', async () => {
+    const [from, to] = [await addBranch(), await addBranch()]
+    const { member, memberId } = await addMember(from, '撤前故')
+    await recordDeath(from, member, '2026-10-10')
+    await end(from, { kind: 'DISSOLVE' })
+    await move(memberId, to, '2026-12-01')
+    await correctChange(to, memberId, 'DIED')
+    expect([await listRoster(from, '2026-11-30'), await listRoster(to, '2026-12-01')]).toEqual([['撤前故'], ['撤前故']])
+    expect((await readYear(from, 2026)).end).toBe(0)
+  })
+
+  test('a transfer from it can get any day up to its merger', async () => {
+    const [from, to, successor] = [await addBranch(), await addBranch(), await addBranch()]
+    const { memberId } = await addMember(from, '并前转')
+    await move(memberId, to, '2026-10-01')
+    await end(from, { kind: 'MERGE', into: successor.branch.id })
+    expect((await preview(to, memberId, 'MOVED_IN', '2026-12-02')).obstacle?.zh).toContain('2026年12月1日撤销或合并')
+    await correctChange(to, memberId, 'MOVED_IN', { on: '2026-10-15' })
+    expect([await listRoster(from, '2026-10-14'), await listRoster(to, '2026-10-15')]).toEqual([['并前转'], ['并前转']])
+  })
+})
+
+test('a second officer cannot submit a correction while one awaits approval', async () => {
+  const office = await addBranch()
+  const { member, memberId } = await addMember(office, '两人改')
+  await recordDeath(office, member, '2026-10-10')
+  const params = await findChange(office, memberId, 'DIED')
+  const ask = (person: Person, on: string) =>
+    person.refusal(correctMemberChange, { params: { ...params, correctionId: randomUUID() }, body: { on, reason: '日期填错' } })
+  expect((await ask(office.secretary, '2026-11-20')).code).toBe('AGREEMENT_NEEDED')
+  expect((await ask(await testApp.signIn('RECORDER', office.branch), '2026-11-24')).detail).toContain('正在复核')
+})
+
 test('a corrected day meets the checks of an entered one', async () => {
   const office = await addBranch()
   const { member, memberId } = await addMember(office, '陆失联')
@@ -391,12 +430,25 @@ describe('a transfer', () => {
     })
     await move(memberId, other, '2027-01-02')
     await move(memberId, home, '2027-01-06')
+    expect((await preview(home, memberId, 'MOVED_OUT', '2027-01-03')).obstacle?.zh).toContain('2027年1月6日的“转入”记录')
     expect(await listFindingNames(home, 'members.reversedChange')).toEqual(['白转错'])
     await correctChange(home, memberId, 'MOVED_OUT')
     expect([(await readYear(home, 2027)).reasons, (await readYear(other, 2027)).reasons]).toEqual([{}, {}])
     expect([await listRoster(home, '2027-01-04'), await listRoster(other, '2027-01-04')]).toEqual([['白转错'], []])
     expect((await read(home, memberId)).groupId).toBe(groupId)
     expect(await listFindingNames(home, 'members.reversedChange')).toEqual([])
+  })
+
+  test('names the dues that the wrong branch has assessed and collected', async () => {
+    const [home, other] = [await addBranch(), await addBranch()]
+    const { memberId } = await addMember(home, '错收费')
+    const readEffects = async () => (await preview(home, memberId, 'MOVED_OUT')).effects.map(({ zh }) => zh).join('')
+    await move(memberId, other, '2027-01-02')
+    expect(await readEffects()).not.toMatch(/核定|冲销/)
+    await appointDuesClerks(other.secretary, other.branch)
+    await assessDues(other.secretary, other.branch, memberId, { fen: 400_000, from: '2027-01' })
+    await collectDues(other.secretary, other.branch, [memberId], { until: '2027-01' })
+    expect(await readEffects()).toMatch(/重新核定.*已收取其党费/)
   })
 
   test('is voided by the common superior alone, but not while a later change rests on it', async () => {
@@ -472,7 +524,7 @@ test('a double entry counts in no year once its registration is voided, and its 
   expect(await listFindingNames(office, 'members.sameNameAndBirthday')).toEqual([])
 })
 
-test('a locked year keeps a voided death, and the open year adjusts for it', async () => {
+test('a locked year keeps a voided death, and the open year adjusts for it until it is entered again', async () => {
   const office = await addBranch()
   const { member, memberId } = await addMember(office, '段已锁')
   await recordDeath(office, member, '2026-10-10')
@@ -480,6 +532,8 @@ test('a locked year keeps a voided death, and the open year adjusts for it', asy
   await correctChange(office, memberId, 'DIED')
   expect(await readYear(office, 2026)).toEqual({ end: 0, reasons: { DIED: -1 }, unexplained: 0 })
   expect(await readYear(office, 2027)).toEqual({ end: 1, reasons: { 'late.CORRECTED_IN': 1 }, unexplained: 0 })
+  await recordDeath(office, member, '2026-10-12')
+  expect(await readYear(office, 2027)).toEqual({ end: 0, reasons: {}, unexplained: 0 })
 })
 
 test('a resignation that the general meeting has passed is no entry error', async () => {

@@ -68,6 +68,7 @@ export const describeOtherEffects = (ctx: Context, plan: Plan): LocalizedText[] 
   ...describeFigureEffects(ctx, plan),
   ...(plan.sourceCase === undefined ? [] : [plan.sourceCase.effect]),
   ...describeConsequences(ctx, plan.consequences, 'officer'),
+  ...plan.followUps,
 ]
 
 export const joinSentences = (sentences: readonly LocalizedText[]): LocalizedText => ({

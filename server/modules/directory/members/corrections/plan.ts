@@ -12,6 +12,7 @@ import {
   type Node,
   type Scope,
   type Services,
+  sql,
 } from '#platform'
 import { dayOf, formatDayWithYear } from '#rules'
 import { withTreeScope } from '../branchScope.ts'
@@ -39,6 +40,10 @@ export const sourceCaseHook =
 export const registrationObstacleHook =
   defineSingleHook<(ctx: Context, memberId: string) => Promise<LocalizedText | undefined>>('members.registrationObstacle')
 
+/** Says what a branch has recorded for a member since `day`, which stays with it when the transfer to it is voided. */
+export const wrongBranchRecordsHook =
+  defineSingleHook<(ctx: Context, memberId: string, branch: Node, day: string) => Promise<LocalizedText[]>>('members.wrongBranchRecords')
+
 export interface Plan {
   member: LocatedMember
   change: Change
@@ -56,6 +61,8 @@ export interface Plan {
   home: Node
   sourceCase: SourceCase | undefined
   consequences: Consequence[]
+  /** What a person must still put right in the branch of a voided arrival. */
+  followUps: LocalizedText[]
   obstacle: LocalizedText | undefined
   /** The obstacle is the corrected day. */
   isDayImpossible: boolean
@@ -91,22 +98,24 @@ function findKindObstacle({ change, on, member, status }: Plan): LocalizedText |
 }
 
 /** Names a later change, unless it was made outside the caller's scope. */
-async function describeLaterChange(ctx: Context, scope: Scope, { entry }: Change): Promise<LocalizedText> {
-  const [day, { zh, en }] = [formatDayWithYear(entry.on), memberChanges.words[entry.kind]]
-  if (isWholesale(entry))
+async function describeLaterChange(ctx: Context, scope: Scope, later: Change): Promise<LocalizedText> {
+  const day = formatDayWithYear(later.entry.on)
+  if (isWholesale(later.entry))
     return say(
       `该党员已于${day.zh}随党组织转移，此前的变动不能再撤销或更正。请按现状办理转接，或在党员信息中更正党籍状态。`,
       `The member moved with their branch on ${day.en}, so earlier changes are final. Transfer them, or correct their status in their record.`,
     )
-  const branch = await findNode(ctx, entry.organisationId)
-  if (branch === undefined || !scope.contains(branch.path))
-    return say(
-      '该党员此后在其他支部还有变动。请联系上级党组织，先撤销其后的变动。',
-      'The member has a later change in another branch. Ask the superior organisation to void that first.',
-    )
+  for (const { organisationId, kind } of entriesOf(later)) {
+    const { zh, en } = memberChanges.words[kind]
+    if (scope.contains((await getNode(ctx, organisationId)).path))
+      return say(
+        `此后还有${day.zh}的“${zh}”记录。请先撤销该记录，办完本项后再重新登记。`,
+        `The later entry “${en}” of ${day.en} rests on this one. Void it first, and enter it again afterwards.`,
+      )
+  }
   return say(
-    `此后还有${day.zh}的“${zh}”记录。请先撤销该记录，办完本项后再重新登记。`,
-    `The later entry “${en}” of ${day.en} rests on this one. Void it first, and enter it again afterwards.`,
+    '该党员此后在其他支部还有变动。请联系上级党组织，先撤销其后的变动。',
+    'The member has a later change in another branch. Ask the superior organisation to void that first.',
   )
 }
 
@@ -114,7 +123,7 @@ async function describeLaterChange(ctx: Context, scope: Scope, { entry }: Change
 function findBranchObstacle({ change, counterChange, on, branch, home, member }: Plan, scope: Scope): LocalizedText | undefined {
   if (counterChange !== undefined && !change.isRegistration) return undefined
   if (isMove(change))
-    return branch.ended
+    return branch.ended && on === undefined
       ? say(
           `${branch.name}已撤销或合并，无法转回。请重新办理转接，转至其应在的支部。`,
           `${branch.name} no longer exists. Transfer the member to the branch where they belong.`,
@@ -156,6 +165,16 @@ function findDayObstacle({ change, member, on }: Plan, changes: readonly Change[
   return say(`${zh}。请核对日期，或先更正该记录。`, `${en}. Check it, or correct that entry first.`)
 }
 
+/** Finds why a transfer cannot have this day: the branch that the member left had ended by then. */
+async function findEndedBranchObstacle(ctx: Context, { change, branch, on }: Plan): Promise<LocalizedText | undefined> {
+  if (on === undefined || !isMove(change) || !branch.ended) return undefined
+  const end = await ctx.find(sql<{ day: string }>`
+    select effective_on as day from organisations.change where organisation_id = ${branch.id} and kind in ('MERGE', 'DISSOLVE') and effective_on < ${on}`)
+  if (end === undefined) return undefined
+  const { zh, en } = formatDayWithYear(end.day)
+  return say(`${branch.name}已于${zh}撤销或合并，转出日期不能晚于该日。`, `${branch.name} ended on ${en}. The transfer cannot be later.`)
+}
+
 /** Returns the status fields that a correction sets. */
 function getCorrectedStatus({ entry, earlierStatus, isRegistration }: Change, on: string | undefined): Partial<StatusValues> {
   if (on !== undefined) return entry.kind === 'LOST_CONTACT' ? { lostContactSince: on } : {}
@@ -188,6 +207,7 @@ async function buildPlan(ctx: Context, services: Services, scope: Scope, memberI
   const isLast = others.length === 0 && !change.isRegistration
   const recorded = isLast ? await listConsequences(ctx, memberId, entry.recordedAt, next?.entry.recordedAt ?? null) : []
   const changesRoster = isMove(change) || 'membership' in change.earlierStatus
+  const otherBranch = arrival && (await getNode(ctx, arrival.organisationId))
   const plan: Plan = {
     member,
     change,
@@ -196,10 +216,14 @@ async function buildPlan(ctx: Context, services: Services, scope: Scope, memberI
     needlessMoves,
     status: isPair && !change.isRegistration ? {} : getCorrectedStatus(change, on),
     branch: await getNode(ctx, entry.organisationId),
-    otherBranch: arrival && (await getNode(ctx, arrival.organisationId)),
+    otherBranch,
     home: await getNode(ctx, member.organisationId),
     sourceCase: await ctx.hooks.find(sourceCaseHook)?.(ctx, services, entry, on),
     consequences: recorded.filter(({ kind }) => changesRoster && (on === undefined || ctx.hooks.find(consequenceHook, kind)?.dependsOnDay)),
+    followUps:
+      on === undefined && !isPair && otherBranch !== undefined
+        ? ((await ctx.hooks.find(wrongBranchRecordsHook)?.(ctx, memberId, otherBranch, dayOf(new Date(entry.recordedAt)))) ?? [])
+        : [],
     obstacle: undefined,
     isDayImpossible: false,
   }
@@ -209,7 +233,7 @@ async function buildPlan(ctx: Context, services: Services, scope: Scope, memberI
     (next === undefined || isPair ? undefined : await describeLaterChange(ctx, scope, others.at(-1) ?? next)) ??
     findBranchObstacle(plan, scope) ??
     (change.isRegistration ? await ctx.hooks.find(registrationObstacleHook)?.(ctx, memberId) : undefined)
-  const dayObstacle = obstacle ? undefined : findDayObstacle(plan, changes, dayOf(ctx.now))
+  const dayObstacle = obstacle ? undefined : (findDayObstacle(plan, changes, dayOf(ctx.now)) ?? (await findEndedBranchObstacle(ctx, plan)))
   return { ...plan, obstacle: obstacle ?? dayObstacle, isDayImpossible: dayObstacle !== undefined }
 }
 

@@ -10,6 +10,8 @@ import {
   type Context,
   DomainError,
   domainError,
+  hashOfMatter,
+  listPendingMatters,
   type Node,
   requireApproval,
   Scope,
@@ -148,7 +150,7 @@ async function getErasedData(ctx: Context, services: Services, { branch }: Plan,
   return { identityNumber, phone, address }
 }
 
-/** @throws DomainError AGREEMENT_NEEDED */
+/** @throws DomainError AGREEMENT_NEEDED, WRONG_STATE if another user's request awaits approval */
 async function requireCorrectionApproval(
   ctx: Context,
   services: Services,
@@ -158,6 +160,14 @@ async function requireCorrectionApproval(
 ): Promise<void> {
   const node = await findApprovalNode(ctx, plan)
   if (node === undefined) return
+  const matter = matterOf(plan.change.entry)
+  const pending = await listPendingMatters(ctx, [hashOfMatter(correctMemberChange, matter)])
+  if ([...pending.values()].some((accountId) => accountId !== ctx.account.id))
+    throw domainError(
+      'WRONG_STATE',
+      '他人已就该记录提交申请，正在复核。请等待结果，或请其撤回。',
+      'Another user’s request for this entry awaits approval. Wait for the decision, or ask them to withdraw it.',
+    )
   const { memberId, gender, bornOn } = plan.member
   const { accounts, posts } = await loadMemberAccounts(ctx, services, memberId)
   const numbers = erased && [maskIdentity(erased.identityNumber), maskPhone(erased.phone)].filter(Boolean).join('，')
@@ -174,7 +184,7 @@ async function requireCorrectionApproval(
     about: { zh: `${plan.branch.name}录入有误（${reason}）。${zh}`, en: `Entry error at ${plan.branch.name} (${reason}). ${en}` },
     beside: joinSentences(describeOtherEffects(ctx, plan)),
     asked,
-    matter: matterOf(plan.change.entry),
+    matter,
     concerns: accounts,
   })
 }

@@ -29,17 +29,18 @@ export async function followRecord(ctx: Context, entry: StoredEntry, branch: Nod
   const { memberId } = entry
   let from = branch
   while (from.id !== home.id) {
-    // A transfer that the departure had voided comes first. Otherwise the branch was merged afterwards.
-    const step = await ctx.find(sql<Pick<StoredEntry, 'on' | 'paper'> & { otherId: string }>`
+    // A transfer that the departure had voided comes first. Otherwise the branch was merged or dissolved afterwards.
+    const step = await ctx.find(sql<Pick<StoredEntry, 'on' | 'paper'> & { otherId: string | null }>`
       select on_day as "on", paper, other_id from members.voided_change
       where county = ${from.county} and member_id = ${memberId} and organisation_id = ${from.id} and kind = 'MOVED_OUT' and on_day > ${entry.on}
         and paper = any(${Object.values(restructuringPapers)}::text[])
       union all
-      select effective_on, ${restructuringPapers.merged}, other_id from organisations.change where organisation_id = ${from.id} and kind = 'MERGE'
+      select effective_on, case kind when 'MERGE' then ${restructuringPapers.merged} else '' end, other_id from organisations.change
+      where organisation_id = ${from.id} and kind in ('MERGE', 'DISSOLVE')
       order by 1 limit 1`)
     const on = step?.on ?? dayOf(ctx.now)
     if (on > until) break
-    const to = (step && (await findNode(ctx, step.otherId))) ?? home
+    const to = (await findNode(ctx, step?.otherId ?? home.id)) ?? home
     // A member who arrived after a backdated merger moves on their day of arrival, as in the merger itself.
     const { day: since } = await ctx.get(sql<{ day: string }>`
       select greatest(${on}::date, max(on_day)) as day from members.change
