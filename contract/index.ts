@@ -9,6 +9,7 @@ import * as sessions from './appraisal/sessions.ts'
 import * as attendance from './party-life/attendance.ts'
 import * as audit from './portal/audit.ts'
 import * as ballots from './party-life/ballots.ts'
+import * as caseCorrections from './core/caseCorrections.ts'
 import * as casepapers from './core/caseDocuments.ts'
 import * as cases from './core/cases.ts'
 import * as caseListLayout from './core/caseListLayout.ts'
@@ -145,6 +146,7 @@ export const contracts: object[] = [
   procedures,
   cases,
   caseListLayout,
+  caseCorrections,
   casepapers,
   elections,
   counter,

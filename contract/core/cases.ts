@@ -51,6 +51,8 @@ const Entry = z.object({
   form: z.string().nullable(),
   /** Title of the document that the step generated. */
   paper: Sentence.nullable(),
+  /** What a voided entry said. Its `step` starts with `voided:`, and it has no form, answers or document. */
+  voided: z.object({ form: z.string().nullable(), answers: Answers }).optional(),
 })
 
 export const Case = z.object({
@@ -98,6 +100,8 @@ export const Case = z.object({
   /** For a life-event bundle (一件事): the items that have started. Each is a separate case, which this case's receipt code also opens. */
   parts: z.array(z.object({ id: Id, number: z.string(), words: Sentence, stateWords: Sentence })).optional(),
   entries: z.array(Entry),
+  /** The latest entry of a side for which the caller acts. `cases.previewVoidStep` says whether it can be voided. */
+  ownEntryId: Id.optional(),
   /** State of the personal data. `here`: the caller may erase it. `erased`: it has been erased. */
   personal: z.enum(['kept', 'here', 'erased']),
   /** During the retention period: the first day on which the caller may erase the personal data. */

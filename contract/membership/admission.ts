@@ -100,6 +100,8 @@ export const Admission = AdmissionRow.extend({
     }),
   ),
   seen: z.int(),
+  /** As in a case: the latest entry of the caller's side. */
+  ownEntryId: Id.optional(),
   /** The committee's reason for returning the case, until the branch takes the next step. */
   returned: z.string().nullable(),
   /** The last meeting's resolution, while it awaits the committee's decision. */

@@ -38,6 +38,7 @@ export const coBuilding = procedure({
     },
     reason: reasonForm,
   },
+  voiding: 'all',
   opens: { by: 'unit', form: 'agreement', state: 'REPORTED' },
   states: {
     REPORTED: { words: { zh: '待社区审核', en: 'Awaiting community approval' }, within: 'COBUILD-TIMES.answer' },

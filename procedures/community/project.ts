@@ -80,6 +80,7 @@ export const project = procedure({
     reason: reasonForm,
   },
   inner: ['reason'],
+  voiding: 'all',
   opens: { by: 'community', form: 'need', state: 'NEEDED' },
   states: {
     NEEDED: { words: { zh: '待匹配资源', en: 'Awaiting match' }, within: 'COBUILD-TIMES.answer' },

@@ -60,6 +60,7 @@ const defineCommentProcedure = ({ code, area, group, basis, words: called }: Pro
       reason: reasonForm,
     },
     tells: ['about', 'view', 'answer'],
+    voiding: 'all',
     opens: { by: 'resident', form: 'say', state: 'SAID' },
     states: {
       SAID: { words: { zh: '待答复', en: 'Awaiting reply' }, within: 'COBUILD-TIMES.answer' },

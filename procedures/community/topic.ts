@@ -44,6 +44,7 @@ export const topic = procedure({
     verdict: verdictForm,
     reason: reasonForm,
   },
+  voiding: 'all',
   opens: { by: 'community', form: 'topic', state: 'DISCUSSING' },
   states: {
     DISCUSSING: { words: { zh: '协商中', en: 'In discussion' }, shown, within: 'COBUILD-TIMES.discuss' },

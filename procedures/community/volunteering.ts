@@ -5,6 +5,7 @@
 import { procedure } from '../engine/procedure.ts'
 import { communityField, helpCategories, reasonForm, helpTimeSlots, residentGroup } from './community.ts'
 import { departureOf } from '../engine/departure.ts'
+import { remedies } from '../remedies.ts'
 
 const sides = { member: { named: 'member' }, community: { may: 'take:case', whose: 'community' }, machine: 'machine' } as const
 const voluntaryDefaults = { version: 1, ...residentGroup, basis: 'VOL-FREE', voluntary: true, sides, whole: [] } as const
@@ -44,6 +45,7 @@ export const neighbour = procedure({
       },
     },
   },
+  voiding: 'all',
   opens: { by: 'member', form: 'offer', state: 'REPORTED' },
   states: {
     REPORTED: { words: { zh: '待社区联系', en: 'Awaiting contact' }, within: 'COBUILD-TIMES.verify', otherwise: 'keep' },
@@ -90,6 +92,7 @@ export const volunteerHours = procedure({
     },
     reason: reasonForm,
   },
+  voiding: { except: ['refuse'], remedy: remedies.decided },
   opens: { by: 'member', form: 'service', state: 'WRITTEN' },
   states: {
     WRITTEN: { words: { zh: '待社区确认', en: 'Awaiting confirmation' }, within: 'COBUILD-TIMES.verify', otherwise: 'lapse' },

@@ -3,6 +3,7 @@
  * makes a binding ruling. Each unit progresses independently, even while a ruling is pending.
  */
 import { type Form, procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { reasonForm, resultForm, verdictForm, coBuildingGroup } from './community.ts'
 
 const unitField = { type: 'entry', among: { found: 'units' } } as const
@@ -101,6 +102,7 @@ export const whistle = procedure({
     result: resultForm,
     verdict: verdictForm,
   },
+  voiding: { remedy: remedies.answered },
   opens: { by: 'caller', form: 'call', state: 'CALLED' },
   states: {
     CALLED: { words: { zh: '待应哨', en: 'Awaiting response' }, ...activeStateSettings('answer') },

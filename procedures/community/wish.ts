@@ -5,6 +5,7 @@
 import { type Field, type Form, procedure, say } from '../engine/procedure.ts'
 import { coBuildingGroup, communityField, helpCategories } from './community.ts'
 import { deathOfApplicant } from '../engine/departure.ts'
+import { remedies } from '../remedies.ts'
 
 const shown = 'everybody'
 const communityLabel = say('所在村（社区）', 'Village or community')
@@ -73,6 +74,7 @@ export const wish = procedure({
   restrictsOpening: true,
   inner: ['release', 'rework'],
   tells: ['community', 'what', 'kind', 'unit', 'result', 'photos'],
+  voiding: { remedy: remedies.decided },
   opens: { by: ['resident', 'community'], form: 'wish', state: 'POSTED', words: say('提交心愿', 'Wish posted') },
   states: {
     POSTED: { words: say('待审核', 'Awaiting review'), within: 'WISH-TIMES.check' },

@@ -14,6 +14,7 @@ import {
   waysOf,
   type Within,
 } from './procedure.ts'
+import { isEffective } from './voiding.ts'
 
 export interface LintFinding {
   level: 'error' | 'warning'
@@ -132,7 +133,7 @@ export function lintProcedure(procedure: Procedure): LintFinding[] {
 type ReportFinding = (level: LintFinding['level'], rule: string, at: string, says: string) => void
 
 function checkReferences(
-  { states, steps, sides, forms, opens, filed, watchedBy, clearedBy, correction, grave, tells = [] }: Procedure,
+  { states, steps, sides, forms, opens, filed, watchedBy, clearedBy, correction, voiding, grave, tells = [] }: Procedure,
   report: ReportFinding,
 ): void {
   const exists = (table: object, name: string, at: string, what: string) => {
@@ -167,7 +168,11 @@ function checkReferences(
   if (clearedBy !== undefined) exists(steps, clearedBy, 'clearedBy', 'step')
   if (correction !== undefined && 'voidedState' in correction) exists(states, correction.voidedState, 'correction', 'state')
   if (correction !== undefined && 'reopens' in correction) for (const step of correction.reopens) exists(steps, step, 'correction', 'step')
-  if (Object.hasOwn(steps, correctionStep)) report('error', 'unknown-name', correctionStep, 'this step name is reserved')
+  if (correction !== undefined && 'remedy' in correction)
+    for (const step of correction.voids ?? []) exists(steps, step, 'correction', 'step')
+  if (typeof voiding === 'object') for (const step of voiding.except ?? []) exists(steps, step, 'voiding', 'step')
+  for (const step of Object.keys(steps))
+    if (step === correctionStep || !isEffective({ step })) report('error', 'unknown-name', step, 'this step name is reserved')
   for (const [name, { followedBy = [] }] of Object.entries(states)) for (const side of followedBy) exists(sides, side, name, 'side')
   if (grave !== undefined && typeOf(grave.by) !== 'one of') report('error', 'unknown-name', 'grave', `no choice “${grave.by}”`)
   const checkCaseReference = (reference: string | undefined, at: string) => {

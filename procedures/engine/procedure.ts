@@ -5,6 +5,7 @@
  */
 import type { Permission } from '#contract/roles'
 import type { LocalizedText } from '#rules'
+import type { Voiding } from './voiding.ts'
 
 /** Builds a bilingual text. */
 export const say = (zh: string, en: string): LocalizedText => ({ zh, en })
@@ -361,11 +362,14 @@ export interface Step<C = Condition> {
  * How a wrong entry in the member's ledger that this procedure has made is corrected.
  * - `voidedState`: voiding the entry puts the case into this state.
  * - `reopens`: these steps make the entry. Voiding it returns the case to its state before the last of them.
- * - `remedy`: the entry stands, and this is the procedure's own way. It is shown to the user.
+ * - `voids`: these steps make the entry. Voiding it voids the step, which must be the latest. `remedy` says how to correct the day.
+ * - `remedy` alone: the entry stands, and this is the procedure's own way. It is shown to the user.
  *
  * With the first two, the entry's day can be corrected. `dayField` is the answer that holds it.
  */
-export type Correction = (({ voidedState: string } | { reopens: readonly string[] }) & { dayField?: string }) | { remedy: LocalizedText }
+export type Correction =
+  | (({ voidedState: string } | { reopens: readonly string[] }) & { dayField?: string })
+  | { voids?: readonly string[]; remedy: LocalizedText }
 
 /** The step name of a timeline entry that corrects an earlier one, whose id is its answer `correctedEntryId`. No definition may use it. */
 export const correctionStep = 'entryCorrected'
@@ -454,6 +458,8 @@ export interface Procedure<C = Condition> {
   readers?: Permission
   /** Required if a step changes a member's status or branch. */
   correction?: Correction
+  /** The steps that an office can void after a mistake. Without it, none. */
+  voiding?: Voiding
   /** The field by which case lists are divided, such as a year. Defaults to the year the case was opened. */
   filed?: string
   states: Readonly<Record<string, State>>

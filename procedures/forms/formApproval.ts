@@ -3,6 +3,7 @@
  * opens it, keeps the answers, and acts for the sender, whose colleagues therefore cannot read the case.
  */
 import { type Procedure, procedure, say, type Step } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 const stages = ['FIRST', 'SECOND', 'THIRD']
 
@@ -53,6 +54,7 @@ export const formApproval = procedure<Procedure>({
     opinion: { opinion: { words: say('审批意见', 'Opinion'), type: 'text', optional: true } },
     reason: { reason: { words: say('原因', 'Reason'), type: 'text' } },
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'first', form: 'reply', state: 'FIRST', words: say('提交', 'Submitted') },
   states: {
     FIRST: { words: say('待审批', 'Awaiting approval'), within },

@@ -6,6 +6,7 @@
 import { disclosureCategories } from '#contract/media/news'
 import { reach } from '../learning/threeReviews.ts'
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 const moneyField = { type: 'money', when: 'answers.kind == "MONEY"' } as const
 const publishedStateSettings = {
@@ -100,6 +101,7 @@ export const disclosure = procedure({
     },
   },
   inner: ['fault', 'reason'],
+  voiding: { remedy: remedies.published },
   opens: { by: 'writer', form: 'content', state: 'WRITTEN' },
   states: {
     WRITTEN: { words: { zh: '待审核', en: 'Awaiting review' }, within: 'OPEN-TIMES.check' },

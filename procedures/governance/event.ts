@@ -7,6 +7,7 @@
 import { incidentLevels } from '#contract/command/alarms'
 import { incidentCategories } from '#contract/command/incidentTerms'
 import { type Field, type Form, procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { dutyGroup } from './duty.ts'
 
 const stationField = { type: 'entry', among: { register: 'stations' } } as const
@@ -312,6 +313,7 @@ export const event = procedure({
       },
     },
   },
+  voiding: { remedy: remedies.dutyLog },
   opens: { by: ['town', 'county'], form: 'report', state: 'RECEIVED' },
   states: {
     RECEIVED: { words: { zh: '已接报', en: 'Received' }, otherwise: 'sort' },

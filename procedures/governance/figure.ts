@@ -70,6 +70,7 @@ export const figure = procedure({
       },
     },
   },
+  voiding: 'all',
   opens: { by: 'asker', form: 'doubt', state: 'DOUBTED' },
   states: {
     DOUBTED: { words: { zh: '待核实', en: 'Awaiting verification' }, within: 'DATA-CORRECT.answer' },

@@ -1,5 +1,6 @@
 /** Shift handover (交接班). The outgoing officer records events and unfinished work, and the incoming officer confirms. */
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { dutyGroup } from './duty.ts'
 
 export const handover = procedure({
@@ -32,6 +33,7 @@ export const handover = procedure({
       openItems: { words: { zh: '交班时未结事项', en: 'Open at hand-over' }, type: 'text', long: true, optional: true, brought: true },
     },
   },
+  voiding: { remedy: remedies.dutyLog },
   opens: { by: 'duty', form: 'note', state: 'HANDED_OVER' },
   states: {
     HANDED_OVER: { words: { zh: '待接班', en: 'Awaiting takeover' }, within: 'DUTY-SHIFT.takeOver' },

@@ -3,6 +3,7 @@
  * when, see server/modules/core/cases/reporting/dueSubmissions.ts.
  */
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 export const infoAnswer = procedure({
   code: 'info-answer',
@@ -29,6 +30,7 @@ export const infoAnswer = procedure({
       files: { words: { zh: '有附件吗？', en: 'Any files?' }, short: { zh: '附件', en: 'Attachments' }, type: 'files', optional: true },
     },
   },
+  voiding: { remedy: remedies.noOfficeStep },
   opens: { by: 'unit', form: 'report', state: 'REPORTED' },
   states: { REPORTED: { words: { zh: '已报送', en: 'Submitted' }, end: 'done' } },
   steps: {},

@@ -3,6 +3,7 @@
  * never see which person objected.
  */
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 const closeWithRequest = {
   words: { zh: '材料已停报', en: 'The request has ended' },
@@ -73,6 +74,7 @@ export const infoObjection = procedure({
     answer: { answer: { words: { zh: '为什么还要报？', en: 'Why is it needed?' }, short: { zh: '答复内容', en: 'Reply' }, type: 'text' } },
     ruling: { ruling: { words: { zh: '怎么裁定？', en: 'What is decided?' }, short: { zh: '裁定意见', en: 'Decision' }, type: 'text' } },
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'objector', form: 'objection', state: 'MADE' },
   states: {
     MADE: { words: { zh: '待答复', en: 'Awaiting reply' }, within: 'DATA-BURDEN.answer' },

@@ -4,6 +4,7 @@
  */
 import { collectionFrequencies, collectionLevels } from '#contract/administration/collectionTerms'
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 const when = 'size(answers.rest) > 0'
 
@@ -137,6 +138,7 @@ export const infoRequest = procedure({
     reason: { reason: { words: { zh: '为什么？', en: 'Why?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' } },
   },
   tells: ['rest', 'why', 'level', 'whom', 'dueBy', 'times', 'until', 'minutes', 'hours'],
+  voiding: { remedy: remedies.decided },
   opens: { by: 'writer', form: 'ask', state: 'WRITTEN' },
   states: {
     WRITTEN: { words: { zh: '已提交', en: 'Submitted' }, otherwise: 'sort' },

@@ -59,6 +59,7 @@ export const loudspeaker = procedure({
     },
     reason: { reason: { words: { zh: '为什么不能播？', en: 'Why not?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' } },
   },
+  voiding: 'all',
   opens: { by: 'member', form: 'ask', state: 'ASKED' },
   states: {
     ASKED: { words: { zh: '待审核', en: 'Awaiting review' }, within: 'LOUDSPEAKER.answer' },

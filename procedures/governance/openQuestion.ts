@@ -58,6 +58,7 @@ export const openQuestion = procedure({
     },
   },
   tells: ['about', 'question', 'answer'],
+  voiding: 'all',
   opens: { by: 'asker', form: 'question', state: 'ASKED' },
   states: {
     ASKED: { words: { zh: '待答复', en: 'Awaiting reply' }, within: 'OPEN-TIMES.answer' },

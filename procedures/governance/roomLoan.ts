@@ -32,6 +32,7 @@ export const roomLoan = procedure({
     },
     reason: { reason: { words: { zh: '为什么不行？', en: 'Why not?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' } },
   },
+  voiding: 'all',
   opens: { by: 'member', form: 'ask', state: 'ASKED' },
   states: {
     ASKED: { words: { zh: '待答复', en: 'Awaiting reply' }, within: 'ROOM-LOAN.answer' },

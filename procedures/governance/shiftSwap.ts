@@ -3,6 +3,7 @@
  * shift, which updates the roster.
  */
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { dutyGroup } from './duty.ts'
 
 export const shiftSwap = procedure({
@@ -46,6 +47,7 @@ export const shiftSwap = procedure({
       },
     },
   },
+  voiding: { remedy: remedies.dutyLog },
   opens: { by: 'duty', form: 'ask', state: 'TO_ALLOW' },
   states: {
     TO_ALLOW: { words: { zh: '待负责人审批', en: 'Awaiting approval' }, until: 'day', otherwise: 'lapse' },

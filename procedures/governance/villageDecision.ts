@@ -3,6 +3,7 @@
  * selected from confirmed records. The villagers' assembly is not a party meeting, so it is recorded here.
  */
 import { type Field, type Form, procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 const within = 'DECISION-TIMES.discuss'
 const count = { type: 'number', between: [1, 100_000] } as const
@@ -85,6 +86,7 @@ export const villageDecision = procedure({
     },
     reason: { reason: { words: say('终止原因', 'Reason'), type: 'text' } },
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'village', form: 'matter', state: 'PROPOSING' },
   states: {
     PROPOSING: { words: say('待党组织提议', 'Awaiting proposal'), within },

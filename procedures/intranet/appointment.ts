@@ -3,6 +3,7 @@
  * server/modules/intranet/appointments.
  */
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 const headcountField = { type: 'number', between: [0, 99] } as const
 const suppliedTextField = { type: 'text', brought: true, optional: true } as const
@@ -220,6 +221,7 @@ export const cadreAppointment = procedure({
     },
     reason: { reason: { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } },
   },
+  voiding: { except: ['publish', 'object', 'clear', 'uphold', 'takeOffice', 'dismiss', 'withdraw'], remedy: remedies.personnelFile },
   opens: { by: 'office', form: 'motion', state: 'MOTION', words: say('动议', 'Motion') },
   states: {
     MOTION: { words: say('待民主推荐', 'Awaiting recommendation'), within: 'CADRE-TIMES.decide' },

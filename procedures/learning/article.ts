@@ -4,6 +4,7 @@
  */
 import { builtInChannels } from '#contract/media/news'
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import * as reviewed from './threeReviews.ts'
 
 const publishedStateSettings = {
@@ -107,6 +108,7 @@ export const article = procedure({
   },
   inner: reviewed.inner,
   tells: ['title', 'column', 'agreed', 'text', 'files', 'source', 'corrects', 'reach', 'until'],
+  voiding: { remedy: remedies.published },
   opens: { by: 'staff', form: 'article', state: 'FIRST' },
   states: {
     ...reviewed.statesOf('article'),

@@ -1,6 +1,7 @@
 /** Reviews of a new or changed course or exhibition hall. The owning module opens the case, holds the content and publishes it. */
 import type { LocalizedText } from '#rules'
 import { type Procedure, procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import * as reviewed from './threeReviews.ts'
 
 const { first, second, final, waiveFirst, waiveSecond, lapse } = reviewed.steps(
@@ -44,6 +45,7 @@ function defineReview({ form, withdrawn, ...names }: ReviewedContent): Procedure
       why: reviewed.forms.why,
     },
     inner: ['review', 'why'],
+    voiding: { remedy: remedies.published },
     opens: { by: 'staff', form, state: 'FIRST' },
     states: {
       FIRST,

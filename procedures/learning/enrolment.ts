@@ -4,6 +4,7 @@
  */
 import { procedure } from '../engine/procedure.ts'
 import { departureOf } from '../engine/departure.ts'
+import { remedies } from '../remedies.ts'
 
 export const enrolment = procedure({
   code: 'enrolment',
@@ -68,6 +69,7 @@ export const enrolment = procedure({
       fault: { words: { zh: '哪里登记错了？', en: 'What is wrong?' }, short: { zh: '错误说明', en: 'Error details' }, type: 'text' },
     },
   },
+  voiding: { remedy: remedies.enrolment },
   opens: { by: 'unit', form: 'enrol', state: 'NEW' },
   states: {
     NEW: { words: { zh: '已报名', en: 'Enrolled' }, otherwise: 'tell' },

@@ -4,6 +4,7 @@
  */
 import { languages } from '../engine/languages.ts'
 import { type Form, procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import * as reviewed from './threeReviews.ts'
 
 const publishedStateSettings = {
@@ -143,6 +144,7 @@ export const film = procedure({
     ...reviewed.forms,
   },
   inner: ['plan', 'rights', 'renewal', ...reviewed.inner],
+  voiding: { remedy: remedies.published },
   opens: { by: 'staff', form: 'topic', state: 'TOPIC' },
   states: {
     TOPIC: { words: { zh: '选题待审批', en: 'Proposal awaiting approval' }, within: 'PUBLISH-REVIEW.decide' },

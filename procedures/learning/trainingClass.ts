@@ -3,6 +3,7 @@
  * changes and cancellation (enrolment.ts).
  */
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 export const trainingClass = procedure({
   code: 'training-class',
@@ -84,6 +85,7 @@ export const trainingClass = procedure({
       reason: { words: { zh: '为什么取消？', en: 'Why is it cancelled?' }, short: { zh: '取消原因', en: 'Reason' }, type: 'text' },
     },
   },
+  voiding: { remedy: remedies.booking },
   opens: { by: 'holder', form: 'class', state: 'ANNOUNCED' },
   states: {
     ANNOUNCED: {

@@ -52,6 +52,7 @@ export const trainingNeed = procedure({
     },
     reason: { reason: { words: { zh: '为什么不办？', en: 'Why not?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' } },
   },
+  voiding: 'all',
   opens: { by: 'unit', form: 'need', state: 'ASKED' },
   states: {
     ASKED: { words: { zh: '待答复', en: 'Awaiting reply' }, within: 'TRAINING.answer' },

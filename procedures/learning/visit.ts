@@ -1,6 +1,7 @@
 /** Booking of an exhibition hall visit (预约参观) by a school, group or branch. Attendance is recorded only as a headcount. */
 import { languages } from '../engine/languages.ts'
 import { type Procedure, procedure, type Side } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 const day = {
   words: { zh: '哪天参观？', en: 'On which day?' },
@@ -106,6 +107,7 @@ const defineVisitProcedure = (visitor: Side, details: Pick<Procedure, 'code' | '
         },
       },
     },
+    voiding: { remedy: remedies.booking },
     opens: { by: 'visitor', form: 'ask', state: 'ASKED' },
     states: {
       ASKED: { words: { zh: '待答复', en: 'Awaiting reply' }, until: 'day', within: 'VISIT.answer' },

@@ -28,6 +28,11 @@ const probationStates = ['APPROVED', 'REPORTED', 'PLACED', 'PROBATION', 'REQUEST
 const resolutionStates = ['TO_BE_FULL', 'TO_EXTEND', 'TO_CANCEL'] as const
 const activeStates = [...statesBeforeMembership, ...probationStates, ...resolutionStates, 'FULL'] as const
 
+const stepsWithMemberChange = ['approve', 'makeFull', 'disqualify']
+const stepsOfMeetings = ['review', 'admit', 'decide']
+const stepsWithBook = ['preview', 'spoil', 'reissue', 'redo', 'refuse', 'leave']
+const dateCorrections = ['correct', 'amend', 'rectify']
+
 export const admission = procedure({
   code: 'admission',
   version: 1,
@@ -43,9 +48,17 @@ export const admission = procedure({
   forms: admissionForms,
   opens: { by: 'branch', form: 'application', state: 'APPLIED', words: say('收到入党申请书', 'Application received') },
   correction: {
+    voids: stepsWithMemberChange,
     remedy: say(
-      '该记录来自发展党员审批，不能在此撤销。入党、转正日期或党籍状态有误的，请凭审批材料在党员信息中更正。',
-      'This entry comes from an approved admission and cannot be voided here. Correct a wrong date or status in the member’s record.',
+      '该记录来自发展党员审批。入党、转正日期或党籍状态有误的，请凭审批材料在党员信息中更正。',
+      'This entry comes from an approved admission. Correct a wrong date or status in the member’s record.',
+    ),
+  },
+  voiding: {
+    except: [...stepsWithMemberChange, ...stepsOfMeetings, ...stepsWithBook, ...dateCorrections],
+    remedy: say(
+      '误批的接收、转正或取消资格，请在支部的“变动记录”中撤销；会议决议有误的，请更正会议记录；日期、志愿书有误的，请用“更正日期”“登记志愿书损毁或遗失”；误终止的，请重新登记申请。',
+      'Void a wrong approval under the branch’s “Member changes”. Amend the minutes for a wrong resolution, correct a date, replace a book, or register a discontinued candidate again.',
     ),
   },
   states: {

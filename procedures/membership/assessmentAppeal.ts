@@ -3,6 +3,7 @@
  * server/modules/appraisal/assessments/results/appeal.ts.
  */
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 /** Builds a field whose value the assessments module supplies. */
 export const suppliedField = <const T extends string>(type: T, zh: string, en: string) =>
@@ -51,6 +52,7 @@ export const assessmentAppeal = procedure({
     },
     reason: { reason },
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'unit', form: 'ask', state: 'ASKED', words: say('提出申诉', 'Appealed') },
   states: {
     ASKED: { words: say('待复核', 'Awaiting review'), within: 'ASSESS-REVIEW.decide' },

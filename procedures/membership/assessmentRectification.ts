@@ -4,6 +4,7 @@
  * and verifies itself.
  */
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { suppliedField } from './assessmentAppeal.ts'
 
 export const assessmentMending = procedure({
@@ -34,6 +35,7 @@ export const assessmentMending = procedure({
       lacking: { words: say('还差什么？', 'What is missing?'), short: say('未整改到位事项', 'Outstanding issues'), type: 'text' },
     },
   },
+  voiding: { except: ['verify', 'sendBack'], remedy: remedies.decided },
   opens: { by: 'office', form: 'item', state: 'OPEN', words: say('随考核结果反馈', 'Issued with the result') },
   states: {
     OPEN: { words: say('整改中', 'In progress'), within: 'ASSESS-REVIEW.mend' },

@@ -4,6 +4,7 @@
  */
 import { departureOf } from '../engine/departure.ts'
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 const replyLimit = { within: 'MEM-TIMES.answer' } as const
 const announcementLimit = { within: 'MEM-DISPOSAL-TIMES.announce' } as const
@@ -69,6 +70,7 @@ export const disposition = procedure({
       },
     },
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'branch', form: 'ask', state: 'HEARING' },
   correction: {
     remedy: say(

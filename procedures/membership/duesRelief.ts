@@ -4,6 +4,7 @@
  */
 import { procedure } from '../engine/procedure.ts'
 import { departureOf } from '../engine/departure.ts'
+import { remedies } from '../remedies.ts'
 
 export const duesRelief = procedure({
   code: 'dues-relief',
@@ -63,6 +64,7 @@ export const duesRelief = procedure({
     },
     reason: { reason: { words: { zh: '为什么不同意？', en: 'Why not?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' } },
   },
+  voiding: { except: ['approve'], remedy: remedies.decided },
   opens: { by: ['member', 'clerk'], form: 'ask', state: 'ASKED' },
   states: {
     ASKED: { words: { zh: '待支部研究', en: 'Awaiting branch review' }, within: 'FEE-TIMES.discuss' },

@@ -3,6 +3,7 @@
  * counts. Candidate lists and counts are `own` fields handled by server/modules/membership/elections, which also supplies `next`.
  */
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 const customField = { words: say('内容', 'Details'), type: 'own' } as const
 
@@ -141,6 +142,7 @@ export const election = procedure({
     duties: { duties: { ...customField, optional: true } },
     signed: { signed: { words: say('监票人签字的计票单', 'Signed tally sheets'), type: 'files' } },
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'branch', form: 'request', state: 'ASKED', words: say('提交请示', 'Request submitted') },
   states: {
     ASKED: { words: say('请示待批复', 'Request awaiting approval'), within: 'ELEC-TIMES.answer' },

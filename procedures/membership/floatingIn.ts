@@ -1,5 +1,6 @@
 /** A branch hosts a floating member whose home branch is outside the platform (外地流入党员). The membership stays at home. */
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { area } from './transfer.ts'
 
 const conduct = { words: say('参加组织生活情况和现实表现', 'Attendance and conduct'), type: 'text' } as const
@@ -40,6 +41,7 @@ export const floatingIn = procedure({
       conduct,
     },
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'branch', form: 'arrival', state: 'HOSTED', words: say('登记报到', 'Arrival registered') },
   states: {
     HOSTED: { words: say('已报到', 'Reported in') },

@@ -3,6 +3,7 @@
  * and the receiving committee must agree. Members do not need to act.
  */
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { committee, suppliedField, reason } from './transfer.ts'
 
 export const transferWhole = procedure({
@@ -42,6 +43,7 @@ export const transferWhole = procedure({
     },
     reason,
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'sender', form: 'ask', state: 'APPROVING', words: say('申请转接', 'Transfer requested') },
   states: {
     APPROVING: { words: say('待组织部门审批', 'Awaiting department approval'), within: 'TRF-TIMES.decide', followedBy: ['sender'] },

@@ -1,5 +1,6 @@
 /** Transfers of a whole organisation to or from a committee outside the platform (整建制转出, 整建制转入), with a paper letter and receipt. */
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { area, distance, reason, receipt, suppliedField } from './transfer.ts'
 import { letterHeading } from './transferIn.ts'
 
@@ -44,6 +45,7 @@ export const transferWholeOut = procedure({
     receipt,
     reason,
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'committee', form: 'ask', state: 'APPROVING', words: say('申请转接', 'Transfer requested') },
   states: {
     APPROVING: approving,
@@ -120,6 +122,7 @@ export const transferWholeIn = procedure({
     arrival: { receiptBy: suppliedField('回执寄出期限', 'Receipt deadline', 'day') },
     reason,
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'committee', form: 'letter', state: 'APPROVING', words: say('登记介绍信', 'Letter registered') },
   states: {
     APPROVING: approving,

@@ -1,6 +1,7 @@
 /** Public pledge (公开承诺): a member's pledge to the branch, with progress notes. It creates no tasks and is excluded from statistics. */
 import { procedure } from '../engine/procedure.ts'
 import { departureOf } from '../engine/departure.ts'
+import { remedies } from '../remedies.ts'
 
 const content = {
   text: {
@@ -50,6 +51,7 @@ export const promise = procedure({
       },
     },
   },
+  voiding: { remedy: remedies.noOfficeStep },
   opens: { by: ['member', 'branch'], form: 'promise', state: 'OPEN' },
   states: {
     OPEN: { words: { zh: '践诺中', en: 'In progress' } },

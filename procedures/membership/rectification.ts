@@ -60,6 +60,7 @@ export const rectification = procedure({
       },
     },
   },
+  voiding: 'all',
   opens: { by: 'branch', form: 'item', state: 'OPEN' },
   states: {
     OPEN: { words: { zh: '整改中', en: 'In progress' }, until: 'dueOn', remind: 'LIFE-RECTIFY.daysBefore' },

@@ -4,6 +4,7 @@
  */
 import { departureOf } from '../engine/departure.ts'
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 /** Changes that the branch records without approval. */
 const factualChanges = "['LOST_CONTACT', 'FOUND', 'ABROAD', 'BACK']"
@@ -91,6 +92,7 @@ export const standing = procedure({
     meeting: { vote: { words: say('支部大会表决', 'Branch vote'), type: 'text', brought: true } },
     reason: { reason: { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } },
   },
+  voiding: { remedy: remedies.ledger },
   opens: { by: 'branch', form: 'ask', state: 'WRITTEN' },
   correction: { voidedState: 'WITHDRAWN', dayField: 'on' },
   states: {

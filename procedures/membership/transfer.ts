@@ -4,6 +4,7 @@
  */
 import { ethnicities, provinces } from '#contract/codes'
 import { type Field, procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 /** Builds a field whose value the transfers module supplies. */
 export const suppliedField = (zh: string, en: string, type: Field['type'] = 'text') =>
@@ -256,6 +257,7 @@ export const transfer = procedure({
       },
     },
   },
+  voiding: { remedy: remedies.ledger },
   opens: { by: ['member', 'branch'], form: 'ask', state: 'NEW', words: say('申请转接', 'Transfer requested') },
   correction: { reopens: ['arrive', 'receipt', 'lateReceipt'], dayField: 'receivedOn' },
   states: {

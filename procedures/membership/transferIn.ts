@@ -4,6 +4,7 @@
  */
 import { educations, ethnicities } from '#contract/codes'
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { area, distance, genderOptions, suppliedField, newBranch, branchReassignmentSteps, reason, stageOptions } from './transfer.ts'
 
 /** The fields that identify a letter from outside the platform. */
@@ -93,6 +94,7 @@ export const transferIn = procedure({
     reason,
     arrival: { receiptBy: suppliedField('回执寄出期限', 'Receipt deadline', 'day') },
   },
+  voiding: { remedy: remedies.ledger },
   opens: { by: 'receiver', form: 'letter', state: 'PLACING', words: say('登记介绍信', 'Letter registered') },
   correction: { reopens: ['arrive'] },
   states: {

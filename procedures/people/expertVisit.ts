@@ -1,5 +1,6 @@
 /** An expert's service visit (专家服务). The region's committee sends a person from its pool to a host, and records the result. */
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 export const expertVisit = procedure({
   code: 'expert-visit',
@@ -27,6 +28,7 @@ export const expertVisit = procedure({
     },
     reason: { reason: { words: say('原因', 'Reason'), type: 'text' } },
   },
+  voiding: { except: ['cancel', 'change'], remedy: remedies.booking },
   opens: { by: 'office', form: 'plan', state: 'PLANNED' },
   states: {
     PLANNED: { words: say('待登记成效', 'Awaiting result'), until: 'day', least: 'LOCAL-TALENT.record' },

@@ -5,6 +5,7 @@
 import { nationalDefault } from '#rules'
 import { resolveTimeLimit } from '../engine/clock.ts'
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { trackOptions } from './tracks.ts'
 
 export const talent = procedure({
@@ -201,6 +202,7 @@ export const talent = procedure({
     },
   },
   tells: ['programme', 'line'],
+  voiding: { except: ['publish', 'hold', 'callBack'], remedy: remedies.decided },
   opens: { by: 'applicant', form: 'apply', state: 'APPLIED' },
   states: {
     APPLIED: { words: { zh: '待单位推荐', en: 'Awaiting recommendation' }, within: 'TALENT-TIMES.recommend', otherwise: 'silence' },

@@ -41,6 +41,7 @@ export const talentNeed = procedure({
     outcome: { outcome: { words: say('对接结果', 'Outcome'), type: 'text' } },
     reason: { reason: { words: say('原因', 'Reason'), type: 'text' } },
   },
+  voiding: 'all',
   opens: { by: 'employer', form: 'need', state: 'FILED' },
   states: {
     FILED: { words: say('待推荐人选', 'Awaiting candidates'), within: 'LOCAL-TALENT.match' },

@@ -3,6 +3,7 @@
  * objector's identity is not disclosed.
  */
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 export const talentObjection = procedure({
   code: 'talent-objection',
@@ -48,6 +49,7 @@ export const talentObjection = procedure({
       finding: { words: { zh: '核实的结果是什么？', en: 'What was found?' }, short: { zh: '核实结果', en: 'Finding' }, type: 'text' },
     },
   },
+  voiding: { except: ['uphold'], remedy: remedies.decided },
   opens: { by: 'objector', form: 'objection', state: 'MADE', words: { zh: '提出异议', en: 'Objected' } },
   states: {
     MADE: { words: { zh: '核实中', en: 'Under investigation' }, within: 'TALENT-TIMES.answer' },

@@ -66,6 +66,7 @@ export const talentProgramme = procedure({
     },
     reason: { reason: { words: say('原因', 'Reason'), type: 'text' } },
   },
+  voiding: 'all',
   opens: { by: 'applicant', form: 'apply', state: 'APPLIED' },
   states: {
     APPLIED: { words: say('待资格审核', 'Awaiting eligibility check'), within: 'LOCAL-TALENT.check' },

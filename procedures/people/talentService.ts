@@ -51,6 +51,7 @@ export const talentService = procedure({
     result: { result: { words: say('办成了什么？', 'What was done?'), short: say('办理结果', 'Result'), type: 'text' } },
     reason: { reason: { words: say('为什么办不了？', 'Why not?'), short: say('原因', 'Reason'), type: 'text' } },
   },
+  voiding: 'all',
   opens: { by: 'applicant', form: 'claim', state: 'CLAIMED' },
   states: {
     CLAIMED: { words: say('待指定联系人', 'Awaiting contact assignment'), within: 'TALENT-SERVICE.accept' },

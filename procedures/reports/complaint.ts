@@ -3,6 +3,7 @@
  * Source: 信访工作条例 30.
  */
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { reporterFields } from './report.ts'
 
 export const complaint = procedure({
@@ -43,6 +44,7 @@ export const complaint = procedure({
       },
     },
   },
+  voiding: { remedy: remedies.answered },
   opens: { by: 'reporter', form: 'complaint', state: 'NEW' },
   states: {
     NEW: { words: { zh: '纪委监委已收到', en: 'Received by the discipline office' }, within: 'COMPLAINT-TIMES.accept' },

@@ -4,6 +4,7 @@
  * 北京市接诉即办工作条例 12, 14, 17, 23.
  */
 import { type Form, procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { categories, ownerships, timeUnits, handlingUnits } from './catalogue.ts'
 
 const options = Object.fromEntries(categories.map(({ code, words }) => [code, words]))
@@ -136,6 +137,7 @@ export const report = procedure({
       confirmed: { words: say('反映人确认', 'Confirmed'), type: 'yes/no', brought: true },
     },
   },
+  voiding: { remedy: remedies.answered },
   opens: { by: 'reporter', form: 'report', state: 'NEW' },
   states: {
     NEW: { words: say('已提交，待受理', 'Submitted, awaiting acceptance'), within: 'REPORT-TIMES.sort' },

@@ -1,6 +1,7 @@
 /** 差评整改: a person not involved in the rated case investigates a bad review, fixes the problem and replies. Source: 国办发〔2019〕51号. */
 import { ratingLevels, ratingReasons } from '#contract/public-services/ratings'
 import { procedure } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 export const badReview = procedure({
   code: 'bad-review',
@@ -69,6 +70,7 @@ export const badReview = procedure({
     dismissed: { ruling: { words: { zh: '复核意见', en: 'Ruling' }, type: 'text' } },
   },
   inner: ['found', 'appeal', 'dismissed'],
+  voiding: { remedy: remedies.answered },
   opens: { by: 'rater', form: 'review', state: 'NEW' },
   states: {
     NEW: { words: { zh: '待回访核实', en: 'Awaiting verification' }, within: 'RATE-TIMES.verify' },

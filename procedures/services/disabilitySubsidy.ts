@@ -130,6 +130,7 @@ export const disabilitySubsidy = procedure({
     },
   },
   inner: ['visit', 'opinion'],
+  voiding: 'all',
   opens: { by: 'citizen', form: 'apply', state: 'RECEIVED' },
   states: {
     RECEIVED: { words: { zh: '待受理', en: 'Received' }, within: 'SVC-SUBSIDY.accept', otherwise: 'silence' },

@@ -55,6 +55,7 @@ export const homeVisit = procedure({
     },
     reason: reasonForm,
   },
+  voiding: 'all',
   opens: { by: 'citizen', form: 'ask', state: 'ASKED' },
   states: {
     ASKED: { words: say('待上门', 'Awaiting visit'), within: 'HOME-VISIT.come' },

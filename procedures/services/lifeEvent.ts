@@ -5,6 +5,7 @@
  */
 import type { LocalizedText } from '#rules'
 import { type Form, type Procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { applicationForm, withInfantFields, intake } from './application.ts'
 import { deliveries, type Item, type RequiredDocument } from './item.ts'
 
@@ -149,6 +150,7 @@ export function buildLifeEventProcedure({ code, version, name, about, parts }: L
       },
       ...intake.forms,
     },
+    voiding: { except: ['recuse'], remedy: remedies.serviceStep },
     opens: { by: 'citizen', form: 'apply', state: 'RECEIVED' },
     states: {
       RECEIVED: { words: say('待受理', 'Received'), within: 'SVC-CASE.accept', otherwise: 'silence' },

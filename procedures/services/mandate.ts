@@ -6,6 +6,7 @@ import { matters } from '#contract/directory/agencies'
 import { procedure, say } from '../engine/procedure.ts'
 import { reasonForm } from './application.ts'
 import { deathOfApplicant } from '../engine/departure.ts'
+import { remedies } from '../remedies.ts'
 
 const excludedMatters = new Set(['ANY', 'DISCIPLINE'])
 const whileInForce = { from: 'IN_FORCE', to: 'same', anytime: true } as const
@@ -79,6 +80,7 @@ export const mandate = procedure({
     held: { holds: { words: say('有原件未退还', 'Originals not yet returned'), type: 'yes/no', brought: true } },
     reason: reasonForm,
   },
+  voiding: { remedy: remedies.decided },
   opens: { by: 'citizen', form: 'give', state: 'ASKED' },
   states: {
     ASKED: { words: say('待代办员当面确认', 'Awaiting in-person confirmation'), within: 'SVC-CASE.accept' },

@@ -6,6 +6,7 @@ import { checkIdentityNumber, type LocalizedText } from '#rules'
 import { type Answers, validateAnswer } from '../engine/form.ts'
 import { type Form, type Procedure, say } from '../engine/procedure.ts'
 import { getColumnHeader, toHalfWidth, type SheetRow, cellToText } from '../engine/spreadsheet.ts'
+import { remedies } from '../remedies.ts'
 import type { Item } from './item.ts'
 
 /** The keys are also the names of the end states. */
@@ -115,6 +116,7 @@ export const buildPastCaseProcedure = ({ code, version, name }: Pick<Item, 'code
     closed: { result: pastCaseColumns.result },
     brought: { sheet: { words: say('导入来源', 'Imported from'), type: 'entry', brought: true } },
   },
+  voiding: { remedy: remedies.imported },
   opens: { by: 'office', form: 'received', state: 'RECEIVED', words: say('收件（导入数据）', 'Received (imported)') },
   states: {
     RECEIVED: { words: say('已收件', 'Received') },

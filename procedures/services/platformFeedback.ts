@@ -50,6 +50,7 @@ export const platformFeedback = procedure({
       answer: { words: say('如何处理？反馈人可见', 'What was done? Visible to the sender'), short: say('答复内容', 'Reply'), type: 'text' },
     },
   },
+  voiding: 'all',
   opens: { by: 'user', form: 'ask', state: 'RECEIVED' },
   states: {
     RECEIVED: { words: say('待答复', 'Awaiting reply'), within: 'SVC-COMPLAINT.answer' },

@@ -43,6 +43,7 @@ export const seniorCard = procedure({
     },
   },
   inner: ['check', 'despite'],
+  voiding: 'all',
   opens: { by: 'citizen', form: 'apply', state: 'CHECK' },
   states: {
     CHECK: { words: { zh: '核验中', en: 'Verifying' }, otherwise: 'check' },

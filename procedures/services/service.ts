@@ -1,5 +1,6 @@
 /** The procedure of a service item: a shared lifecycle with the item's own form, offices and time limits. Source: 行政许可法 32–45. */
 import { type Form, type Procedure, say, type State, type Step } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 import { applicationForm, formatLegalBasis, withInfantFields, deferredDocumentFields, intake } from './application.ts'
 import { type Item, procedureCodeOf, specialLinks } from './item.ts'
 import { buildTypoCorrectionForm, buildTypoCorrectionStep } from './typoCorrection.ts'
@@ -469,6 +470,7 @@ export function buildServiceProcedure(item: Item): Procedure {
     forms: { apply, ...forms, mending: buildTypoCorrectionForm(apply) },
     inner: ['examination', 'again', 'despite'],
     opens: { by: 'citizen', form: 'apply', state: 'RECEIVED' },
+    voiding: { except: ['recuse', ...(issued.length > 0 ? ['mendIssued'] : [])], remedy: remedies.serviceStep },
     states,
     steps: {
       ...steps,

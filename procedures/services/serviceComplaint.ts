@@ -3,6 +3,7 @@
  * close it. It pauses no deadline and is not an appeal against a decision. Source: rule SVC-COMPLAINT.
  */
 import { procedure, say } from '../engine/procedure.ts'
+import { remedies } from '../remedies.ts'
 
 export const serviceComplaint = procedure({
   code: 'service-complaint',
@@ -71,6 +72,7 @@ export const serviceComplaint = procedure({
       },
     },
   },
+  voiding: { remedy: remedies.answered },
   opens: { by: 'citizen', form: 'complain', state: 'RECEIVED' },
   states: {
     RECEIVED: { words: say('待核实答复', 'Awaiting investigation'), within: 'SVC-COMPLAINT.answer' },

@@ -5,6 +5,7 @@
  */
 import { procedure } from '../engine/procedure.ts'
 import { deathOfApplicant } from '../engine/departure.ts'
+import { remedies } from '../remedies.ts'
 
 const bookedStateSettings = {
   until: 'day',
@@ -84,6 +85,7 @@ export const appointment = procedure({
       },
     },
   },
+  voiding: { remedy: remedies.booking },
   opens: { by: 'resident', form: 'ask', state: 'ASKED' },
   states: {
     ASKED: { words: { zh: '预约中', en: 'Booking' }, otherwise: 'book' },

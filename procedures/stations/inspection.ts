@@ -76,6 +76,7 @@ export const inspection = procedure({
       },
     },
   },
+  voiding: 'all',
   opens: { by: 'inspector', form: 'seen', state: 'SEEN' },
   states: {
     SEEN: { words: { zh: '已检查', en: 'Inspected' }, otherwise: 'tell' },

@@ -15,7 +15,7 @@ import { topics } from './topics/index.ts'
 
 /** Rules for those who build or host the software. */
 const technicalRule =
-  /^(PIPL|NET|SECRET|CRYPTO|A11Y|CITY)-|^(SVC-(CODE|SIX|CATALOGUE-YN)|CASE-PACKED|DUTY-PERIODS|RECORD-CHECK|FLOW-NUDGE|ANTI-[57])$/
+  /^(PIPL|NET|SECRET|CRYPTO|A11Y|CITY)-|^(SVC-(CODE|SIX|CATALOGUE-YN)|CASE-(PACKED|VOIDING)|DUTY-PERIODS|RECORD-CHECK|FLOW-NUDGE|ANTI-[57])$/
 
 /** A number or a period in a rule's name: 3, 8:00, the 半 of 半年, the 季度 of 每季度. */
 const valueInName = /(?:\d+(?:[.:/]\d+)*|[一两二三四五六七八九十半]+(?=年|次|个|季度)|五(?=级)|(?<=每)(?:月|季度|年))+/g

@@ -1,6 +1,7 @@
-/** Records, voids and amends member changes through the API. */
+/** Records, voids and amends member changes, and voids steps of cases, through the API. */
 import { randomUUID } from 'node:crypto'
-import { openCase } from '#contract/core/cases'
+import { previewVoidStep, voidStep } from '#contract/core/caseCorrections'
+import { getCase, openCase } from '#contract/core/cases'
 import { correctMemberChange, listMemberChanges } from '#contract/directory/memberChanges'
 import type { BodyIn } from '#contract/operation'
 import type { Node } from '#platform'
@@ -56,3 +57,17 @@ export async function settleMemberChanges(testApp: TestApp): Promise<void> {
   for (const job of followUpJobs) await runQueuedJobs(testApp.app, job)
   await testApp.catchUp()
 }
+
+type Office = { person: Person; organisationId: string }
+
+/** Returns the path parameters of the office's latest step in a case. */
+export async function findOwnStep({ person, organisationId }: Office, caseId: string) {
+  const { ownEntryId: entryId = '' } = await person.call(getCase, { params: { organisationId, caseId } })
+  return { organisationId, caseId, entryId }
+}
+
+export const previewOwnStep = async (office: Office, caseId: string) =>
+  office.person.call(previewVoidStep, { params: await findOwnStep(office, caseId) })
+
+export const voidOwnStep = async (office: Office, caseId: string, reason = '点错了办件') =>
+  office.person.call(voidStep, { params: await findOwnStep(office, caseId), body: { reason } })

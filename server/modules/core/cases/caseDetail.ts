@@ -5,6 +5,8 @@ import {
   type Answers,
   type CompiledCondition,
   isChosen,
+  isEffective,
+  parseVoidedName,
   isOffice,
   mergeSubmissions,
   type CaseHistory,
@@ -124,12 +126,19 @@ export async function resolveOffices(
   )
 }
 
-/** Returns the latest answer to each form field. */
+/** Returns the latest answer to each form field, without the voided ones. */
 export const latestAnswers = (
   { opens, steps, forms }: Procedure<CompiledCondition>,
   rows: readonly Pick<EntryRow, 'answers' | 'step'>[],
 ): Answers =>
-  mergeSubmissions(rows.map(({ step, answers }) => ({ form: forms[(step === 'open' ? opens : steps[step])?.form ?? ''] ?? {}, answers })))
+  mergeSubmissions(
+    rows
+      .filter(isEffective)
+      .map(({ step, answers }) => ({ form: forms[(step === 'open' ? opens : steps[step])?.form ?? ''] ?? {}, answers })),
+  )
+
+const separateVoidedAnswers = (row: EntryRow): EntryRow =>
+  parseVoidedName(row.step) === undefined ? row : { ...row, answers: {}, voidedAnswers: row.answers }
 
 /**
  * Loads and decrypts one case.
@@ -158,7 +167,7 @@ export async function readCaseDetail(
   // Row-level security hides the entries of a case that the caller may not read.
   if (rows.length === 0) throw new DomainError('NOT_FOUND')
   const key = decryptCaseKey(services, stored.keySealed)
-  const decrypted = rows.flatMap((row): EntryRow[] => decryptTimelineRow(key, row))
+  const decrypted = rows.flatMap((row): EntryRow[] => decryptTimelineRow(key, row)).map(separateVoidedAnswers)
   const { entries, formerNames } = await correctMemberNames(ctx, stored, decrypted)
   const life = toCaseHistory(defined, entries, county)
   return {

@@ -11,7 +11,7 @@ import {
   retractNotifications,
   isUsablePostSql,
 } from '#platform'
-import { isOffice, list, getAwaitedSteps } from '#procedures'
+import { isOffice, list, getAwaitedSteps, voidingStep } from '#procedures'
 import { listFollowerNotices } from './workflow/recipients.ts'
 import { getProcedureDefinition } from './caseDetail.ts'
 import { hasDeparted } from './workflow/departures.ts'
@@ -39,6 +39,11 @@ const reasons = {
   owner: { zh: '您是该事项的责任人。', en: 'You are the assignee.' },
   named: { zh: '您是该事项的当事人。', en: 'This case concerns you.' },
   writer: { zh: '您是该事项的提交人。', en: 'You submitted this.' },
+}
+
+const voidingMessage = {
+  zh: '上一办理步骤录入有误，已撤销，该步骤的通知和文书作废。请查看原因。',
+  en: 'The last step was entered by mistake and is voided, with its notice and documents. View the reason.',
 }
 
 export const caseNotificationsProjection: Projection = {
@@ -103,6 +108,7 @@ async function notifyApplicants(ctx: Context, moved: readonly MovedCase[], event
       // A step that reflects a related case or issues a document is notified even though the state is unchanged.
       const followed = steps[String(event?.data['step'])]
       const isNews = followed?.to === 'same' && (followed.follows ?? followed.paper) !== undefined
+      const isVoiding = event?.data['step'] === voidingStep
       const statusLabel = isNews ? followed.words : states[state]?.words
       if (statusLabel === undefined || silent.has(id)) return []
       return [
@@ -113,10 +119,10 @@ async function notifyApplicants(ctx: Context, moved: readonly MovedCase[], event
             zh: `${words.zh}（尾号${number.slice(-4)}）：${statusLabel.zh}`,
             en: `${words.en} (…${number.slice(-4)}): ${statusLabel.en}`,
           },
-          body: describeNextStep(procedure, version, state),
+          body: isVoiding ? voidingMessage : describeNextStep(procedure, version, state),
           because: reasons[tells],
           href: tells === 'writer' ? `/cases/${id}?of=${organisationId}` : `/cases/${id}`,
-          once: `cases.moved:${id}:${isNews ? event?.id : arrived}`,
+          once: `cases.moved:${id}:${isNews || isVoiding ? event?.id : arrived}`,
           insteadOf: `cases.moved:${id}`,
         },
       ]

@@ -148,8 +148,8 @@ export async function createCase(
   return detail
 }
 
-/** A step that was taken before the case was created here. */
-export type PastStep = Omit<EntryRow, 'state'>
+/** A step that was taken before the case was created here. Only a correction or a voided step, which no definition has, needs its state. */
+export type PastStep = Omit<EntryRow, 'state'> & { state?: string }
 
 interface CaseWithHistory {
   id: string
@@ -301,10 +301,9 @@ function replaySteps(defined: CaseDetail['defined'], past: readonly PastStep[], 
   let life: CaseHistory = { entries: [], answers: {}, at }
   return past.map((row) => {
     const act = { step: row.step, side: row.side, who: row.accountId ?? '', on: row.on }
-    life =
-      row.step === 'open'
-        ? { ...life, answers: row.answers, entries: [{ ...act, state: defined.opens.state }] }
-        : after(defined, life, act, row.answers)
+    if (row.step === 'open') life = { ...life, answers: row.answers, entries: [{ ...act, state: defined.opens.state }] }
+    else if (row.state === undefined || Object.hasOwn(defined.steps, row.step)) life = after(defined, life, act, row.answers)
+    else life = { ...life, entries: [...life.entries, { ...act, state: row.state }] }
     return { ...row, state: getCaseState(life) }
   })
 }

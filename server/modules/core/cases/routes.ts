@@ -1,4 +1,5 @@
 import { getCaseFile, getMyCaseFile } from '#contract/core/caseDocuments'
+import { previewVoidStep, voidStep } from '#contract/core/caseCorrections'
 import * as contract from '#contract/core/cases'
 import { getCaseListLayout } from '#contract/core/caseListLayout'
 import * as counter from '#contract/core/counter'
@@ -54,6 +55,7 @@ import { applicantReader, asMember, officeReader, personalReader, fileSubjectId 
 import { getPublicCase, listChoices, listPublicCases } from './publicCases.ts'
 import { withFormLink } from './reporting/requestNotice.ts'
 import { readOfficeCase, performStep } from './workflow/takeStep.ts'
+import { previewVoiding, voidOwnStep } from './workflow/voidStep.ts'
 import { latestAnswers, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 
 type Case = ReturnsOf<typeof contract.getMyCase>
@@ -244,6 +246,15 @@ export function routes(services: Services): RouteHandler[] {
         await (deviceAt === undefined ? taking(ctx) : ctx.as(ctx.caller, taking, resolveStepTime(ctx, whole, deviceAt))),
         reader,
       )
+    }),
+    handle(previewVoidStep, async (ctx, { node, params }) =>
+      previewVoiding(ctx, services, await readOfficeCase(ctx, services, node, params.caseId), params.entryId),
+    ),
+    handle(voidStep, async (ctx, { node, params, body }) => {
+      const read = await readOfficeCase(ctx, services, node, params.caseId, true)
+      const next = await voidOwnStep(ctx, services, read, params.entryId, body.reason)
+      await auditOfficeRead(ctx, next === read.whole ? contract.getCase : voidStep, next)
+      return serializeCase(ctx, next, read.reader)
     }),
     handle(contract.takeSteps, async (ctx, { node, params, body }) => {
       const items: { caseId: string; done: boolean; why: LocalizedText | null }[] = []

@@ -23,12 +23,15 @@ import {
   getPendingAction,
   getAwaitedSides,
   resolveTimeLimit,
+  parseVoidedName,
+  voidingStep,
 } from '#procedures'
 import { changesBetween, formatDay, dayOf, maskIdentity, maskPhone } from '#rules'
 import { caseKindSql } from './measures.ts'
 import { findCasesOfPerson } from './otherCases.ts'
 import { findMemberOnSide, type CaseReader } from './workflow/parties.ts'
 import { findStaffingNotice } from './workflow/staffing.ts'
+import { isOwnStep } from './workflow/voidingPlan.ts'
 import { listCaseWarnings } from './warnings.ts'
 import { getProcedureDefinition, type CaseDetail, listOwnerSides } from './caseDetail.ts'
 import { findErasableDate } from './storage/retention.ts'
@@ -55,6 +58,8 @@ export function maskAnswers({ defined }: Pick<CaseDetail, 'defined'>, answers: A
 const appliedLabel: LocalizedText = { zh: '申请', en: 'Applied' }
 const recordedLabel: LocalizedText = { zh: '提交', en: 'Submitted' }
 const correctedLabel: LocalizedText = { zh: '更正', en: 'Corrected' }
+const voidingLabel: LocalizedText = { zh: '撤销办理步骤', en: 'Step voided' }
+const voidedMark: LocalizedText = { zh: '已撤销', en: 'voided' }
 const byReceipt: LocalizedText = { zh: '凭回执办理', en: 'via receipt' }
 const you: LocalizedText = { zh: '您', en: 'you' }
 const theApplicant: LocalizedText = { zh: '申请人', en: 'the applicant' }
@@ -106,7 +111,8 @@ export const mayReadOpening = ({ defined }: CaseDetail, { own, sides }: CaseRead
 /** Returns each entry's answers as this reader may see them. Internal forms are hidden from the applicant. */
 export function visibleAnswers(detail: CaseDetail, reader: CaseReader): Answers[] {
   const { defined, rows } = detail
-  return rows.map(({ step, answers }) => {
+  return rows.map((row) => {
+    const [step, answers] = [parseVoidedName(row.step) ?? row.step, row.voidedAnswers ?? row.answers]
     if (step === 'open' && !mayReadOpening(detail, reader)) return {}
     if (!reader.own) return maskAnswers(detail, answers)
     if (defined.inner?.includes(defined.steps[step]?.form ?? '') === true) return {}
@@ -137,12 +143,17 @@ function staffingNotice(
   return { notice: { zh: `本环节由${standIn}代${own}办理。`, en: `${standIn} handles this step on behalf of ${own}.` } }
 }
 
+const withMark = (label: LocalizedText, mark: LocalizedText): LocalizedText => ({
+  zh: `${label.zh}（${mark.zh}）`,
+  en: `${label.en} (${mark.en})`,
+})
+
 /** Adds to the label of an entry that a later one has voided or amended. */
 function markIfCorrected({ rows }: CaseDetail, entryId: string, label: LocalizedText): LocalizedText {
   const at = rows.findLastIndex(({ step, answers }) => step === correctionStep && answers['correctedEntryId'] === entryId)
   if (at < 0) return label
-  const mark = rows[at]?.state === rows[at - 1]?.state ? { zh: '已更正', en: 'corrected' } : { zh: '已撤销', en: 'voided' }
-  return { zh: `${label.zh}（${mark.zh}）`, en: `${label.en} (${mark.en})` }
+  const mark = rows[at]?.state === rows[at - 1]?.state ? { zh: '已更正', en: 'corrected' } : voidedMark
+  return withMark(label, mark)
 }
 
 const correctionNotice: LocalizedText = {
@@ -183,7 +194,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
     const name = names.get(nodeId ?? '')
     const signed = isJoint && name !== undefined ? `${name} ${byName}` : (byName ?? '')
     if (byName !== null) return { zh: signed, en: signed }
-    if (defined.sides[side] === 'machine' || side === '') return systemLabel
+    if (defined.sides[side] === 'machine' || (side === '' && nodeId === null)) return systemLabel
     if (defined.sides[side] === 'applicant' && defined.sealed === true) return applicantLabel
     if (defined.sides[side] === 'applicant' && name === undefined && accountId === null && detail.key !== undefined) return byReceipt
     if (defined.sides[side] === 'applicant')
@@ -200,6 +211,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
   const waits = getAwaitedSides(defined, life)
   const awaited = [...waits].filter(([side]) => !agreed || reader.sides.includes(side))
   const until = waits.size === 0 && state?.end === undefined ? getPendingAction(defined, life).due?.day : undefined
+  const ownEntry = detail.key && rows.findLast((row) => isOwnStep(ctx, detail, reader, row))
   const can = (step: string, side: string) =>
     validateStep(defined, life, { step, side, who, on: today, at: ctx.now.toISOString() }) === undefined
   return {
@@ -269,6 +281,13 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
         at: row.at ?? ctx.now.toISOString(),
         ...(isAbove && { superior: offices.get(sideName)?.name }),
       }
+      const empty = { ...common, answers: {}, form: null, paper: null }
+      if (row.step === voidingStep) return { ...empty, words: [row.answers[voidingStep]].find(isLocalizedText) ?? voidingLabel }
+      const voidedStep = defined.steps[parseVoidedName(row.step) ?? '']
+      if (voidedStep !== undefined) {
+        const voided = { form: voidedStep.form ?? null, answers: entryAnswers[i] ?? {} }
+        return { ...empty, words: withMark(voidedStep.words, voidedMark), voided }
+      }
       if (row.step === correctionStep) {
         const { [correctionStep]: label, ...answers } = entryAnswers[i] ?? {}
         const paper = row.state === rows[i - 1]?.state ? defined.states[row.state]?.paper : undefined
@@ -283,6 +302,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
         paper: (row.state === rows[i - 1]?.state ? step?.paper : defined.states[row.state]?.paper) ?? null,
       }
     }),
+    ...(ownEntry && { ownEntryId: ownEntry.id }),
     steps: Object.entries(defined.steps).flatMap(([name, step]) => {
       const sides = list(step.by).filter((one) => reader.sides.includes(one) && defined.sides[one] !== 'machine')
       if (detail.key === undefined || !sides.some((side) => can(name, side))) return []

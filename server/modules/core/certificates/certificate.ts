@@ -68,15 +68,25 @@ export async function findCertificate(ctx: Context, detail: CaseDetail): Promise
   if (entry === undefined) return undefined
   const { paper = defined.words, certificate: { validMonths } = {} } = defined.states[entry.state] ?? {}
   const issuer = issuerOf(detail, entry.side)
-  const stored = await ctx.query(sql<Omit<Edition, 'reason'> & { sealed: Buffer | null }>`
-    select edition, place, office, issued_at, state, ended_on, act_id, reason as sealed
+  const stored = await ctx.query(sql<Omit<Edition, 'reason'> & { sealed: Buffer | null; isVoided: boolean }>`
+    select edition, place, office, issued_at, state, ended_on, act_id, reason as sealed, state = 'VOIDED' as is_voided
     from certificates.edition where county = ${county} and case_id = ${id} order by edition`)
-  const editions = stored.map(({ sealed, ...row }): Edition => {
+  const editions = stored.flatMap(({ sealed, isVoided, ...row }): Edition[] => {
+    if (isVoided) return []
     const { reason = '' } = decryptAnswers(key, row.actId ?? '', sealed) as { reason?: string }
-    return { ...row, reason }
+    return [{ ...row, reason }]
   })
   const issuedAt = entry.at ?? `${entry.on}T00:00:00+08:00`
-  const first = { edition: 1, place: null, office: issuer.name, issuedAt, state: 'VALID', endedOn: null, actId: null, reason: '' } as const
+  const first = {
+    edition: stored.length + 1,
+    place: null,
+    office: issuer.name,
+    issuedAt,
+    state: 'VALID',
+    endedOn: null,
+    actId: null,
+    reason: '',
+  } as const
   const last = editions.at(-1) ?? first
   const caseState = defined.states[getCaseState(life)]
   // `revocationProjection` updates the status list asynchronously, so derive the revocation from the case here.

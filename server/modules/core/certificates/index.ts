@@ -2,6 +2,7 @@
 import type { Module } from '#platform'
 import { revocationProjection } from './reissueAndRevoke.ts'
 import { routes } from './routes.ts'
+import { voidedCertificateHook } from './voiding.ts'
 import { tables } from './tables.ts'
 import { cancelledCertificatesHook, holderReference, applyDeathJob } from './deaths.ts'
 
@@ -14,7 +15,7 @@ export const certificates: Module = {
   tables,
   references: [{ table: 'cases.case', references: { applicant_id: holderReference } }],
   handlers: routes,
-  hooks: [cancelledCertificatesHook],
+  hooks: [cancelledCertificatesHook, voidedCertificateHook],
   jobs: (services) => [applyDeathJob(services)],
   projections: [revocationProjection],
 }

@@ -80,7 +80,7 @@ export async function signCertificateStatusList(
   const first = list * statusListSize
   const [ended] = await Promise.all([
     ctx.query(sql<{ place: number; state: Edition['state'] }>`
-      select place, state from certificates.edition where county = ${county} and place >= ${first} and place < ${first + statusListSize} and state <> 'VALID'`),
+      select place, replace(state, 'VOIDED', 'TAKEN_BACK') as state from certificates.edition where county = ${county} and place >= ${first} and place < ${first + statusListSize} and state <> 'VALID'`),
     ctx.get(sql`select from certificates.edition where county = ${county} and place = ${first}`),
   ])
   const statuses = new Uint8Array(statusListSize)

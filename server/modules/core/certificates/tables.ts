@@ -8,7 +8,8 @@ export const tables: TableDefinition[] = [
     table: 'certificates.edition',
     placement: 'distributed',
     by: 'county',
-    values: { state: Object.keys(certificateStatus) },
+    // A VOIDED edition is listed as revoked, and no longer counts for its case (voiding.ts).
+    values: { state: [...Object.keys(certificateStatus), 'VOIDED'] },
     open: 'no names, and reasons under the key of the case; the public status lists are read from it',
   },
 ]

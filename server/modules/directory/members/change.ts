@@ -7,7 +7,7 @@ import { keepUntilSuccessor, listLastApproverPosts } from './deceasedApprovers.t
 import { setAffiliation, correctBranchSince } from './affiliation.ts'
 import { checkDates } from './dates.ts'
 import { fitDay } from './departureDay.ts'
-import { type MemberLedgerEntry, recordMemberChange, recordStageEnd } from './ledger.ts'
+import { type MemberLedgerEntry, recordMemberChange, recordStageEnd, undoStageEnd } from './ledger.ts'
 import { lockMemberStatus, type MemberStatus as OnFile } from './currentStatus.ts'
 import {
   loadMemberAccounts,
@@ -240,4 +240,12 @@ export async function setStage(
   await saveStatus(ctx, branch, memberId, { ...before, stage, membership: 'NONE' })
   await recordStageEnd(ctx, { county, memberId, on }, before.stage, stage)
   if (!hasActiveRecord(before)) await setAffiliation(ctx, county, memberId, { organisationId: branch.id, groupId: null }, dayOf(ctx.now))
+}
+
+/** Returns a candidate to the stage before a `setStage` that was a mistake. @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE */
+export async function restoreStage(ctx: Context, county: string, memberId: string, stage: 'APPLICANT' | 'ACTIVIST'): Promise<void> {
+  const before = await lockMember(ctx, county, memberId)
+  if (hasMembership(before) || !hasActiveRecord(before)) throw notApplicableError(before)
+  await saveStatus(ctx, await branchOf(ctx, before), memberId, { ...before, stage })
+  await undoStageEnd(ctx, { county, memberId }, stage)
 }

@@ -36,7 +36,7 @@ export { type Plan as MemberPlan, planImport as planMemberImport, type RosterEnt
 export { findRegisteredElsewhere } from './bulk/stored.ts'
 export { isPoorerMemberValue } from './bulk/poorerValues.ts'
 export { findUndoObstacles as findMemberUndoObstacles, undoImport as undoMemberImport } from './bulk/undo.ts'
-export { isDecisionApplicable, changeMemberStatus, type Decision, suspendVotingRights, setStage } from './change.ts'
+export { isDecisionApplicable, changeMemberStatus, type Decision, restoreStage, suspendVotingRights, setStage } from './change.ts'
 export { copyRosters, getFromRoster, storeRosterCopy, MemberCopy } from './zoneCopy.ts'
 export { correctIdentityNumber, listUnlistedMembers, recordArrivals, type UnlistedMember } from './bulk/update.ts'
 export { phoneChangeHook, type PhoneChangeHooks } from './phoneChanges.ts'

@@ -175,13 +175,13 @@ async function listAvailableSteps(
   keys: Keys,
   detail: CaseDetail,
   decided: string | undefined,
-): Promise<AdmissionView['acts']> {
+): Promise<Pick<AdmissionView, 'acts' | 'ownEntryId'>> {
   const [progress, today] = [progressOf(detail), dayOf(ctx.now)]
   const visibleCase = await readOfficeCase(ctx, keys, ctx.post.node, detail.id).catch((error: unknown) => {
     if (error instanceof DomainError) return undefined
     throw error
   })
-  const { steps = [] } = visibleCase === undefined ? {} : await serializeCase(ctx, visibleCase.whole, visibleCase.reader)
+  const { steps = [], ownEntryId } = visibleCase === undefined ? {} : await serializeCase(ctx, visibleCase.whole, visibleCase.reader)
   const missing = listDocuments(progress, today).filter(({ stands }) => stands === 'MISSING')
   const approval =
     progress.state === 'INTERVIEWED' ? admissionApprovalDeadline(textAnswer(progress.answers, 'admittedOn'), progress.county) : undefined
@@ -203,7 +203,7 @@ async function listAvailableSteps(
     const main = replacement === undefined ? step === next?.step && (next.askOn ?? today) <= today : step === replacement
     acts.push({ step, words, main, form, known: await getFormDefaults(ctx, step, remaining, Object.keys(form)) })
   }
-  return acts
+  return { acts, ...(ownEntryId !== undefined && { ownEntryId }) }
 }
 
 const serializeFacts = (facts: readonly (readonly [zh: string, en: string, value: string])[]) =>
@@ -234,7 +234,7 @@ export async function serializeAdmission(ctx: Context, keys: Keys, detail: CaseD
       ...listMeetingDocuments(progress).map((paper) => ({ ...paper, stands: 'TO_USE' as const, printed: true })),
       ...listDocuments(progress, today),
     ],
-    acts: await listAvailableSteps(ctx, keys, detail, decided?.step),
+    ...(await listAvailableSteps(ctx, keys, detail, decided?.step)),
     seen: detail.rows.length,
     returned: textAnswer(last?.answers ?? {}, 'reason') || null,
     resolved: [13, 16, 17, 24].includes(row.next?.number ?? 0)

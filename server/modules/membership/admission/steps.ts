@@ -7,6 +7,7 @@ import {
   correctBranchSince,
   linkAccount,
   releaseApplicant,
+  restoreStage,
   rosterOf,
   setStage,
 } from '#modules/directory/members'
@@ -311,10 +312,26 @@ async function afterStep(ctx: Context, services: Services, detail: CaseDetail, a
   for (const entry of added) await applyStep(ctx, services, detail, entry)
 }
 
+const stagesBefore: Readonly<Record<string, 'APPLICANT' | 'ACTIVIST'>> = { file: 'APPLICANT', confirm: 'ACTIVIST' }
+
+/** An approval is voided with its ledger entry, which restores the member record. */
+const afterVoiding: StepHooks['stepsVoided'] = async (ctx, services, detail, [entry]) => {
+  const { county, id } = detail
+  const stage = stagesBefore[entry?.step ?? '']
+  if (stage !== undefined) await restoreStage(ctx, county, candidateOf(detail).memberId, stage)
+  if (entry?.step === 'approve') await ctx.query(sql`update admission.way set admitted_on = null where county = ${county} and id = ${id}`)
+  await afterStep(ctx, services, detail, [])
+}
+
 export const admissionHooks: Partial<StepHooks> = {
   isOffered: (_ctx, at) => Promise.resolve(canAdmit(at)),
   staysAfterMerger: () => Promise.resolve(true),
   opens: onOpen,
   brings: beforeStep,
   moved: afterStep,
+  async findVoidingObstacle(ctx, { before, entry }) {
+    const isGeneralBranch = entry.side === 'committee' && ctx.post.node.id !== before.organisationId && !canApproveAdmissions(ctx.post.node)
+    return isGeneralBranch ? { zh: '该环节须由党委撤销，党总支无权审批党员。', en: 'Only the committee can void this step.' } : undefined
+  },
+  stepsVoided: afterVoiding,
 }

@@ -38,9 +38,12 @@ export interface RatableCase {
   handlers: string[]
 }
 
+export const findApplicant = ({ life: { answers } }: CaseDetail): Person | undefined =>
+  [answers['applicant']].find(isPerson) ?? getPersonAnswers(answers)[0]?.[1]
+
 /** Loads the facts needed to rate a case. @returns undefined if the case cannot be rated or was erased */
 export async function findRatableCase(ctx: Context, keys: Keys, whole: CaseDetail): Promise<RatableCase | undefined> {
-  const { county, id, closedOn, receivedBy, life } = whole
+  const { county, id, closedOn, receivedBy } = whole
   const rated = await ctx.find(sql`select from cases.case k where k.county = ${county} and k.id = ${id} and ${isRatable}`)
   if (rated === undefined || closedOn === null || whole.key === undefined) return undefined
   const rows = [...whole.rows]
@@ -51,7 +54,6 @@ export async function findRatableCase(ctx: Context, keys: Keys, whole: CaseDetai
   const staffEntries = rows.filter(({ nodeId, accountId }) => nodeId !== null && accountId !== null)
   const officeIds = [...new Set([receivedBy, ...staffEntries.flatMap(({ nodeId }) => nodeId ?? [])])]
   const places = await findPlaces(ctx, officeIds)
-  const { applicant } = life.answers
   const [own, latest] = [
     addDays(closedOn, resolveTimeLimit('RATE-TIMES.rate', { on: closedOn, at: county }).n),
     lastRatingDay(closedOn.slice(0, 7)),
@@ -59,7 +61,7 @@ export async function findRatableCase(ctx: Context, keys: Keys, whole: CaseDetai
   return {
     whole,
     lastDay: own < latest ? own : latest,
-    applicant: isPerson(applicant) ? applicant : getPersonAnswers(life.answers)[0]?.[1],
+    applicant: findApplicant(whole),
     offices: officeIds.flatMap((officeId) => places.find((place) => place.id === officeId) ?? []),
     handlers: [...new Set(staffEntries.flatMap(({ accountId }) => accountId ?? []))],
   }

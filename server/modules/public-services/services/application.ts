@@ -9,7 +9,7 @@ import { findItem, findLifeEvent, getItemVersions } from '#procedures/definition
 import { itemStatuses, typoCorrectionSteps } from '#procedures/services'
 import { addYears, dayOf, formatDayWithYear } from '#rules'
 import { assertNoConflicts, assertErasable, acknowledgeConflicts, listWarnings } from './conflicts.ts'
-import { listCaseItems } from './lifeEvents.ts'
+import { findLifeEventObstacle, listCaseItems } from './lifeEvents.ts'
 import { recordMandateUse } from './mandates.ts'
 import { reissueCorrectedCertificate, applyTypoCorrection, assertOnlyTypo } from './correctTypos.ts'
 import { assertWithinRequestLimit } from './homeVisits.ts'
@@ -203,6 +203,8 @@ export const applicationHooks: Partial<StepHooks> = {
     await reissueCorrectedCertificate(...step)
     await recordStatedDeath(...step)
   },
+  findVoidingObstacle: findLifeEventObstacle,
+  stepsVoided: recordStatedDeath,
 }
 
 export const mandateHooks: Partial<StepHooks> = {

@@ -2,9 +2,16 @@
  * Life events (一件事). After acceptance, each item starts as soon as its prerequisites are met. The life event ends when all are decided.
  */
 import { randomUUID } from 'node:crypto'
-import { grantReadAccess, applyAutomaticStep, createFollowUpCase, readCaseDetail, type CaseDetail } from '#modules/core/cases'
-import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
-import { type Answers, pickVisibleAnswers, kindOf, getCaseState } from '#procedures'
+import {
+  grantReadAccess,
+  applyAutomaticStep,
+  createFollowUpCase,
+  readCaseDetail,
+  type CaseDetail,
+  type VoidingPlan,
+} from '#modules/core/cases'
+import { addJob, type Context, type Job, type LocalizedText, type Projection, type Services, sql } from '#platform'
+import { type Answers, isChosen, pickVisibleAnswers, kindOf, getCaseState } from '#procedures'
 import { findItem, findLifeEvent, findProcedure } from '#procedures/definitions'
 import { type Item, type LifeEventPart, procedureCodeOf } from '#procedures/services'
 import { dayOf } from '#rules'
@@ -17,6 +24,36 @@ const listSelectedParts = ({ procedure, version, life }: CaseDetail): LifeEventP
 /** Lists the item of a service case, or the selected items of a life event. */
 export const listCaseItems = (detail: CaseDetail): Item[] =>
   [findItem(detail.procedure, detail.version) ?? listSelectedParts(detail).map(({ item }) => item)].flat()
+
+const isGranted = ({ defined, rows }: CaseDetail): boolean =>
+  rows.some(({ state }) => defined.states[state]?.certificate !== undefined || defined.states[state]?.end === 'done')
+
+/** Prevents voiding a step on which a life event has gone on: it has ended, or has started a part that needs this step. */
+export async function findLifeEventObstacle(ctx: Context, { after: detail }: VoidingPlan): Promise<LocalizedText | undefined> {
+  const { county, id, procedure } = detail
+  const lifeEventId = kindOf(procedure) === 'life' ? id : [detail.life.answers['life']].find(isChosen)?.entryId
+  if (lifeEventId === undefined) return undefined
+  const lifeEvent = await ctx.get(sql<{ procedure: string; version: number; hasEnded: boolean; started: string[] }>`
+    select procedure, version, closed_on is not null as has_ended,
+      array(select p.procedure from cases.case p where p.county = k.county and p.about_id = k.id) as started
+    from cases.case k where county = ${county} and id = ${lifeEventId}`)
+  if (lifeEventId !== id && lifeEvent.hasEnded)
+    return {
+      zh: '所属“一件事”已办结，不能撤销。请单独重新申请该事项；已发证照的，由发证单位撤销证照。',
+      en: 'Its life event has closed. Apply for this service again on its own; the issuing office can revoke a certificate.',
+    }
+  const dependent = findLifeEvent(lifeEvent.procedure, lifeEvent.version)?.parts.find(
+    ({ item, after }) =>
+      lifeEvent.started.includes(procedureCodeOf(item.code)) &&
+      (lifeEventId === id || (!isGranted(detail) && after.map(procedureCodeOf).includes(procedure))),
+  )?.item.name
+  return (
+    dependent && {
+      zh: `“${dependent.zh}”已据此开始办理，不能撤销。请终止有误的事项；已发证照的，由发证单位撤销证照。`,
+      en: `“${dependent.en}” has started because of this step. Stop the wrong service; the issuing office can revoke a certificate.`,
+    }
+  )
+}
 
 const jobName = 'services.advanceLives'
 

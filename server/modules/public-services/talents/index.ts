@@ -7,7 +7,7 @@ import { assertWorkingAge } from './age.ts'
 import { getMyCard, talentServiceHooks } from './card.ts'
 import { needHooks } from './needs.ts'
 import { getOverview } from './overview.ts'
-import { addProvincialAwardee, listPoolChoices } from './pool.ts'
+import { addProvincialAwardee, describePoolVoiding, removeProvincialAwardee, listPoolChoices } from './pool.ts'
 import { listProgrammeChoices, programmeHooks } from './programmes.ts'
 import { paperStream, sendPaperJob } from './papers.ts'
 import { provinceHooks } from './province.ts'
@@ -40,6 +40,8 @@ export const talents: Module = {
         if (added.some(({ step }) => step === 'award')) await addProvincialAwardee(ctx, services, detail)
         await syncToIntranet(ctx, services, detail)
       },
+      describeVoiding: describePoolVoiding,
+      stepsVoided: removeProvincialAwardee,
       erased: eraseOnIntranet,
     }),
     caseStepsHook.implement('talent-service', talentServiceHooks),

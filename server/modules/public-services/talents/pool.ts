@@ -3,12 +3,12 @@ import { randomUUID } from 'node:crypto'
 import { listEntries } from '#contract/directory/registers'
 import { talentFields, talentLevels } from '#contract/public-services/talents'
 import { holds } from '#contract/roles'
-import { type CaseDetail, type ChoiceProvider, countyAndAncestors } from '#modules/core/cases'
+import { type CaseDetail, type ChoiceProvider, countyAndAncestors, type StepHooks } from '#modules/core/cases'
 import { findPlaces, placeName } from '#modules/directory/agencies'
-import { isActiveIn, mergeEntry, type SelectableEntry } from '#modules/directory/registers'
+import { isActiveIn, mergeEntry, removeEntry, saveEntry, type SelectableEntry } from '#modules/directory/registers'
 import { type Context, type Node, Scope, type Services, sql } from '#platform'
 import { type Answers, getMaxTextLength, type Person } from '#procedures'
-import { tracks } from '#procedures/definitions'
+import { findRegister, tracks } from '#procedures/definitions'
 
 type Field = (typeof talentFields)[number]
 type Level = (typeof talentLevels)[number]
@@ -69,6 +69,8 @@ export async function addAwardee(ctx: Context, services: Services, owner: Node, 
 
 const trackFields: Readonly<Record<string, Field>> = { TEACHER: 'EDUCATION', DOCTOR: 'HEALTH', CULTURE: 'CULTURE', CRAFT: 'INDUSTRY' }
 
+const provincialAwardName = (track: string): string => `兴滇英才支持计划（${tracks[track]?.words.zh}）`
+
 /** Adds the awardee of a 兴滇英才 application to the pool of the county where they applied. */
 export async function addProvincialAwardee(ctx: Context, services: Services, { county, life }: CaseDetail): Promise<void> {
   const { person, programme, line } = life.answers as { person: Person; programme: string; line: string }
@@ -78,8 +80,51 @@ export async function addProvincialAwardee(ctx: Context, services: Services, { c
   const unit = line.replace(person.name, '').replace(/^[，,、\s]+/, '') || line
   await addAwardee(ctx, services, owner, {
     person,
-    programme: `兴滇英才支持计划（${tracks[programme]?.words.zh}）`,
+    programme: provincialAwardName(programme),
     level: 'PROVINCIAL',
     details: { unit, field: trackFields[programme] ?? 'OTHER' },
   })
 }
+
+/**
+ * Takes a voided award out of the pool. A person whom only this award added is removed, unless their entry was edited since.
+ * @param awardedOn an award of the same name from before this day stays
+ */
+export async function removeAwardee(
+  ctx: Context,
+  services: Services,
+  owner: Node,
+  { person, programme }: Pick<Award, 'person' | 'programme'>,
+  awardedOn: string,
+): Promise<void> {
+  const hasAward = (entry: string) => sql`${programme} = any(string_to_array(${sql.ref(`${entry}.answers`)} ->> 'awards', '；'))`
+  const register = findRegister('talents')
+  const entry = await ctx.find(sql<{ id: string; version: number; until: string | null; answers: Answers; earlierLevel: string | null }>`
+    select id, version, until_on as until, answers,
+      (select o.answers ->> 'level' from registers.entry o where (o.county, o.id) = (e.county, e.id) and ${hasAward('o')} is not true
+        order by o.version desc limit 1) as earlier_level
+    from registers.entry e
+    where latest and not gone and register = 'talents' and organisation_id = ${owner.id} and ${hasAward('e')}
+      and split_part(name, '（', 1) = ${person.name.trim()} and answers ->> 'born' = ${person.identityNumber.slice(6, 10)}
+      and not exists (select from registers.entry o where (o.county, o.id) = (e.county, e.id) and ${hasAward('o')} and o.on_day < ${awardedOn})`)
+  if (entry === undefined || register === undefined) return
+  const { id, version, until, answers, earlierLevel } = entry
+  if (version === 0) return removeEntry(ctx, services, owner, register, id)
+  const awards = String(answers['awards']).split('；')
+  const restored = {
+    ...answers,
+    awards: awards.filter((each) => each !== programme).join('；'),
+    level: awards.at(-1) === programme ? (earlierLevel ?? answers['level']) : answers['level'],
+  }
+  await saveEntry(ctx, services, owner, register, id, { answers: restored, until, version })
+}
+
+/** Takes the voided award of a 兴滇英才 application out of the pool. */
+export const removeProvincialAwardee: StepHooks['stepsVoided'] = async (ctx, services, { county, life }, [entry]) => {
+  const { person, programme } = life.answers as { person: Person; programme: string }
+  const owner = entry?.step === 'award' ? await findPoolOwner(ctx, county) : undefined
+  if (owner && entry) await removeAwardee(ctx, services, owner, { person, programme: provincialAwardName(programme) }, entry.on)
+}
+
+export const describePoolVoiding: StepHooks['describeVoiding'] = ({ entry }) =>
+  entry.step === 'award' ? [{ zh: '该项入选记录从人才库中移除。', en: 'The award is taken out of the talent pool.' }] : []

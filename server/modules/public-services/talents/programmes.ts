@@ -6,7 +6,7 @@ import { advisoryLock, containsNormalized, type Context, type LocalizedText, sql
 import type { Answers, Chosen, Person } from '#procedures'
 import { dayOf, formatDay, formatDayWithYear } from '#rules'
 import { assertWorkingAge } from './age.ts'
-import { addAwardee } from './pool.ts'
+import { addAwardee, describePoolVoiding, removeAwardee } from './pool.ts'
 
 type Programme = Record<'name' | 'firstDay' | 'lastDay' | 'conditions' | 'support', string> & { places: number }
 
@@ -102,5 +102,11 @@ export const programmeHooks: Partial<StepHooks> = {
       level: levelOf(owner),
       details: { unit, field, education },
     })
+  },
+  describeVoiding: describePoolVoiding,
+  async stepsVoided(ctx, services, { life }, [entry]) {
+    const { person, programme } = life.answers as Answers & { person: Person; programme: Chosen }
+    const [owner] = entry?.step === 'award' ? await findPlaces(ctx, [programme.organisationId]) : []
+    if (owner && entry) await removeAwardee(ctx, services, owner, { person, programme: programme.name }, entry.on)
   },
 }

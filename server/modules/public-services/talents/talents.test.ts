@@ -9,6 +9,7 @@ import { sql } from '#platform'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { importFile, undoFile } from '../../../test/drivers/importFile.ts'
+import { voidOwnStep } from '../../../test/drivers/corrections.ts'
 import { type Desk, deskAt, deskOf, readLatestDocument, seedOffices } from '../../../test/fixtures/offices.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { applyAsTalent, checkTalent, talentDesks } from '../../../test/drivers/talent.ts'
@@ -276,4 +277,17 @@ test('a programme that has ended warns on its applications, and awards none unti
 test('a child cannot apply to a programme', async () => {
   const request = applicationRequest(await addProgramme('青年人才'), '小宝', year - 4)
   expect((await applicant.refusal(openMyCase, request)).fields).toMatchObject([{ path: 'body.answers.person' }])
+})
+
+test('a voided award frees its place, and leaves the pool as it was before', async () => {
+  const [first, second] = [await addProgramme('乡土人才', { places: 2 }), await addProgramme('产业带头人', { places: 1 })]
+  await county.take(await applyAndAccept(first, '误甲', 1984), 'award', decision)
+  const before = await search('误甲')
+  for (const name of ['误甲', '误乙']) {
+    const id = await applyAndAccept(second, name, name === '误甲' ? 1984 : 1985)
+    await county.take(id, 'award', decision)
+    expect(await search('产业带头人')).toHaveLength(1)
+    expect((await voidOwnStep(county, id)).state).toBe('ELIGIBLE')
+  }
+  expect([await search('误甲'), await search('误乙')]).toEqual([before, []])
 })

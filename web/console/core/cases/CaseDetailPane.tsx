@@ -22,6 +22,7 @@ import {
 import { entriesBesidePanel, findCasePanel } from '../../../shared/core/cases/casePanels.ts'
 import { useGuide } from '../../../shared/core/cases/useGuide.ts'
 import { PublicComments } from '../../../shared/core/cases/PublicComments.tsx'
+import { VoidStep } from '../../../shared/core/cases/VoidStep.tsx'
 import { buildApiUrl, callForFile } from '../../../shared/client.ts'
 import { formatDate, formatDeadline } from '../../../shared/dates.ts'
 import { ElectionPart } from '../../../shared/membership/elections/lazy.ts'
@@ -37,6 +38,7 @@ import { useCanOpenCase } from '../../ui/permissions.ts'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { NewCaseForm } from './NewCaseForm.tsx'
+import { CaseForm } from './CaseForm.tsx'
 import { CaseSteps } from './CaseSteps.tsx'
 import { RevealReporter } from './RevealReporter.tsx'
 import './translations.ts'
@@ -168,6 +170,7 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
         </p>
       )}
       <CaseSteps organisationId={organisationId} whole={whole} guide={guide} />
+      <VoidStep key={whole.id} organisationId={organisationId} caseId={whole.id} entryId={whole.ownEntryId} Form={CaseForm} />
       <Suspense>{whole.certified === true && <CertificatePart organisationId={organisationId} whole={whole} />}</Suspense>
       <Suspense>
         {whole.procedure === 'election' && <ElectionPart organisationId={organisationId} whole={whole} PlaceLink={PlaceLink} />}
@@ -212,6 +215,7 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
               <b>{localize(entry.words)}</b>{' '}
               <span className="quiet">{[formatEntryTime(guide, entry), localize(entry.by)].join(' · ')}</span>{' '}
               {!recentEntries.some((one) => one.entry === entry) && <AnswerRows rows={timelineRows(i)} />}
+              {entry.voided && <FormAnswers guide={guide} {...entry.voided} />}
               {(entry.paper !== null || (entry === opening && hasApplicant && kindOf(whole.procedure) !== 'past')) && (
                 <DocumentLink
                   organisationId={organisationId}

@@ -88,7 +88,7 @@ export function CaseSteps({
         onSend={(answers, clear) => void take(chosen, answers, seen ?? whole.entries.length, clear)}
         onClose={() => choose(undefined)}
       >
-        {chosen.form === null && <p>{t('console.cases.noWayBack')}</p>}
+        {chosen.form === null && <p>{t('console.cases.confirmStep')}</p>}
       </CaseForm>
     )
   }

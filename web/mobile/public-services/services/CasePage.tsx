@@ -21,10 +21,17 @@ import { CaseStatusView } from './CaseStatusView.tsx'
 import { StepForm } from './StepForm.tsx'
 import { useCase } from './useCase.ts'
 
-// The chunk may fail to load offline. Rating needs a connection anyway, so render nothing.
+// These chunks may fail to load offline. Rating and voiding need a connection anyway, so render nothing.
 const OwnCaseRating = lazy(() =>
   import('../ratings/Rate.tsx').then(
     ({ OwnCaseRating: part }) => ({ default: part }),
+    () => ({ default: () => <></> }),
+  ),
+)
+
+const VoidStepCard = lazy(() =>
+  import('./VoidStepCard.tsx').then(
+    ({ VoidStepCard: part }) => ({ default: part }),
     () => ({ default: () => <></> }),
   ),
 )
@@ -161,6 +168,7 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
           }
         >
           <OptionalSteps whole={caseData} shown={caseState} stepAt={casePath} />
+          <Suspense>{of !== null && <VoidStepCard organisationId={of} caseId={caseId} entryId={caseData.ownEntryId} />}</Suspense>
         </CaseStatusView>
       )}
     </Page>

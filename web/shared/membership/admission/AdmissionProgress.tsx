@@ -5,6 +5,7 @@ import { getAdmissionFile, motions as motionNames, paperMarks, putOnAgenda } fro
 import { takeStep } from '#contract/core/cases'
 import type { Answers, CompiledCondition, Form } from '#procedures'
 import { callForFile } from '../../client.ts'
+import { VoidStep } from '../../core/cases/VoidStep.tsx'
 import { newId } from '../../device.ts'
 import { today } from '../../dates.ts'
 import { useT } from '../../i18n.ts'
@@ -21,6 +22,7 @@ interface AdmissionProgressProps {
 
 export function AdmissionProgress({ admission, face }: AdmissionProgressProps) {
   const t = useT()
+  const officeId = useSession().post?.organisationId ?? ''
   const { organisationName, stateWords, next, returned, resolved, facts, sums, stages } = admission
   return (
     <div className="admission">
@@ -33,6 +35,7 @@ export function AdmissionProgress({ admission, face }: AdmissionProgressProps) {
           <AdmissionActions admission={admission} face={face} />
         </section>
       )}
+      <VoidStep key={admission.id} organisationId={officeId} caseId={admission.id} entryId={admission.ownEntryId} Form={face.Form} />
       <AdmissionDocuments admission={admission} />
       <Stages stages={stages} />
       <details>

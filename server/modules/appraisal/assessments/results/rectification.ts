@@ -84,6 +84,12 @@ export async function syncRectificationCases(
   }
 }
 
+const copyState: StepHooks['moved'] = async (ctx, _services, { id, life }) => {
+  await ctx.query(
+    sql`update assessments.mending set state = ${getCaseState(life)}, done = ${life.answers['done'] ?? null} where id = ${id}`,
+  )
+}
+
 export const assessmentRectificationHooks: Partial<StepHooks> = {
   isOffered: () => Promise.resolve(false),
   opens: () =>
@@ -101,11 +107,8 @@ export const assessmentRectificationHooks: Partial<StepHooks> = {
     await assertNotOwnUnit(ctx, session)
     return {}
   },
-  async moved(ctx, _services, { id, life }) {
-    await ctx.query(
-      sql`update assessments.mending set state = ${getCaseState(life)}, done = ${life.answers['done'] ?? null} where id = ${id}`,
-    )
-  },
+  moved: copyState,
+  stepsVoided: copyState,
 }
 
 function formatProgress(year: number, { kind }: IndicatorFeedback, value: number | null): LocalizedText {

@@ -99,7 +99,7 @@ export function insertEntriesSql(
       'uuid',
     )}, ${added.map((e) => e.step)}::text[], ${added.map((e) => e.side)}::text[],
       ${added.map((e) => e.nodeId)}::uuid[], ${added.map((e) => e.accountId)}::uuid[], ${added.map((e) => e.byName)}::text[], ${added.map((e) => e.on)}::date[],
-      ${added.map((e) => e.at ?? null)}::timestamptz[], ${added.map((e) => e.state)}::text[], ${added.map((e) => (key === undefined ? null : encryptAnswers(key, e.id, e.answers)))}::bytea[])
+      ${added.map((e) => e.at ?? null)}::timestamptz[], ${added.map((e) => e.state)}::text[], ${added.map((e) => (key === undefined ? null : encryptAnswers(key, e.id, e.voidedAnswers ?? e.answers)))}::bytea[])
       with ordinality as e(id, step, side, node_id, account_id, by_name, on_day, at, state, answers, n)`
 }
 

@@ -21,6 +21,8 @@ export interface EntryRow {
   at?: string
   state: string
   answers: Answers
+  /** What a voided entry said. It is stored as the entry's answers, which are then empty in a loaded case. */
+  voidedAnswers?: Answers
 }
 
 /** Preset compression dictionary of common strings. Never change it: existing rows can be decompressed only with this exact text. */

@@ -1,16 +1,27 @@
 /** Corrects a step of a case. The step stays on the timeline, and a further entry says what was corrected and why. */
 import { randomUUID } from 'node:crypto'
 import { type MemberLedgerEntry, type SourceCase } from '#modules/directory/members'
-import { type Consequence, consequenceHook, type Context, type LocalizedText, recordConsequence, type Services, sql } from '#platform'
+import {
+  type Consequence,
+  consequenceHook,
+  type Context,
+  DomainError,
+  type LocalizedText,
+  recordConsequence,
+  type Services,
+  sql,
+} from '#platform'
 import { type Answers, correctionStep, getCaseState } from '#procedures'
 import { dayOf, formatDayWithYear } from '#rules'
-import { type CaseDetail, readCaseDetail, readCaseUnrestricted, toCaseHistory } from '../caseDetail.ts'
+import { type CaseDetail, type EntryRow, readCaseDetail, readCaseUnrestricted, toCaseHistory } from '../caseDetail.ts'
 import { insertEntriesSql, updateCaseSql } from '../storage/caseRows.ts'
 import { unpackCase } from '../storage/packed.ts'
 import { applyAutomaticStep, emitCaseMoved } from './applyStep.ts'
 import { syncTurns } from './assignments.ts'
 import { syncVacancies } from './staffing.ts'
 import { findStepHooks } from './stepHooks.ts'
+import { describeVoiding, findReturnObstacle, planVoiding } from './voidingPlan.ts'
+import { applyVoiding } from './voidStep.ts'
 
 interface CaseCorrection {
   /** The entry that was wrong. Its document is void, and so are those issued since. */
@@ -63,6 +74,23 @@ async function findCaseOfEntry(ctx: Context, services: Services, entry: MemberLe
   return key && readCaseUnrestricted(ctx, services, key)
 }
 
+/** Voids the step that made a ledger entry together with that entry. */
+async function planVoidingWithEntry(ctx: Context, services: Services, detail: CaseDetail, source: EntryRow): Promise<SourceCase> {
+  const { county, id } = detail
+  const plan = await planVoiding(ctx, detail, source)
+  const [effect = detail.defined.words] = describeVoiding(ctx, plan)
+  return {
+    obstacle: await findReturnObstacle(ctx, services, plan),
+    effect,
+    correct: (writeCtx, reason) =>
+      writeCtx.as({ ...writeCtx.caller, record: id }, async (caseCtx) => {
+        const locked = await readCaseDetail(caseCtx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+        if (locked.rows.length !== detail.rows.length) throw new DomainError('WRONG_STATE')
+        await applyVoiding(caseCtx, services, plan, reason)
+      }),
+  }
+}
+
 /** Says how the case that made a ledger entry follows its correction, as its procedure declares. @param on the corrected day */
 export async function findSourceCase(
   ctx: Context,
@@ -73,7 +101,13 @@ export async function findSourceCase(
   const detail = await findCaseOfEntry(ctx, services, entry)
   const declared = detail?.defined.correction
   if (detail === undefined || declared === undefined) return undefined
-  if ('remedy' in declared) return { obstacle: declared.remedy, effect: declared.remedy, correct: async () => {} }
+  if ('remedy' in declared) {
+    // An entry of an earlier release has no case id, and not the values that it replaced either.
+    const source = on === undefined && entry.caseId ? detail.rows.findLast(({ step }) => declared.voids?.includes(step)) : undefined
+    return source === undefined
+      ? { obstacle: declared.remedy, effect: declared.remedy, correct: async () => {} }
+      : planVoidingWithEntry(ctx, services, detail, source)
+  }
   const { defined, number, county, id, rows } = detail
   const at = rows.findLastIndex(({ step }) => ('reopens' in declared ? declared.reopens.includes(step) : step !== correctionStep))
   const voidedState = 'voidedState' in declared ? declared.voidedState : (rows[at - 1]?.state ?? '')

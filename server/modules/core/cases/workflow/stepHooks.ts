@@ -2,6 +2,7 @@
 import { type Context, defineHook, type LocalizedText, type Node, type Services } from '#platform'
 import { type Answers, kindOf } from '#procedures'
 import type { EntryRow, CaseDetail } from '../caseDetail.ts'
+import type { VoidingPlan } from './voidingPlan.ts'
 
 interface OpeningContext {
   /** The id of the new case. Absent for demo data. */
@@ -60,6 +61,12 @@ export interface StepHooks {
   voided?(ctx: Context, detail: CaseDetail, memberId: string): Promise<unknown>
   /** Returns why this closed case cannot go on, such as a newer case about the same member. */
   findReopeningObstacle?(ctx: Context, detail: CaseDetail): Promise<LocalizedText | undefined>
+  /** Returns why a step cannot be voided, although the procedure's `voiding` allows it. */
+  findVoidingObstacle?(ctx: Context, plan: VoidingPlan): Promise<LocalizedText | undefined>
+  /** Tells the user what `stepsVoided` will change. */
+  describeVoiding?(plan: VoidingPlan): LocalizedText[]
+  /** Takes back what `moved` did for these entries. Required beside `moved` if a step can be voided. */
+  stepsVoided?(ctx: Context, services: Services, detail: CaseDetail, voided: readonly EntryRow[]): Promise<void>
   erased(ctx: Context, detail: Pick<CaseDetail, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>
 }
 

@@ -4,7 +4,7 @@ import { findPlaces } from '#modules/directory/agencies'
 import type { takeStep } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, hashOf, uuidFromHash, type Node, type Services, sql } from '#platform'
-import { type Answers, pickVisibleAnswers, list, getPersonAnswers, validateStep } from '#procedures'
+import { type Answers, pickVisibleAnswers, list, getPersonAnswers, toVoidedName, validateStep } from '#procedures'
 import { dayOf } from '#rules'
 import { assertCapacity, assertCapacityCoversPlaces } from '../relatedCases.ts'
 import { allInOrder } from '../storage/pipeline.ts'
@@ -93,6 +93,8 @@ export async function performStep(
   const stepDefinition = detail.defined.steps[step]
   const form = detail.defined.forms[stepDefinition?.form ?? ''] ?? {}
   const existing = detail.rows.find(({ id }) => id === entryId)
+  // A late repeat of a step that was voided must not take it again.
+  if (existing?.step === toVoidedName(step)) return detail
   if (existing !== undefined) {
     if (existing.step !== step || !isDeepStrictEqual(pickVisibleAnswers(form, existing.answers), pickVisibleAnswers(form, answers)))
       throw new DomainError('ID_TAKEN')

@@ -11,6 +11,7 @@ import { articleScripts, disclosureScripts, filmScripts } from './publications.t
 import { listDemoVillages } from './spread.ts'
 import { partySchoolScript, talentScripts } from './talents.ts'
 import { classScripts, branchTrainingScripts, learnerScripts, visitScripts } from './training.ts'
+import { seedVoidedStep } from './voidedStep.ts'
 import { writeScripts } from './write.ts'
 
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
@@ -65,4 +66,5 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   }
   for (const [n, holder] of [...committees, ...prefectures].entries()) scripts.push(...(await learnerScripts(ctx, holder, n, branches)))
   await writeScripts(ctx, services, scripts)
+  if (branches[0] !== undefined) await seedVoidedStep(ctx, services, branches[0])
 }

@@ -1,0 +1,130 @@
+/** Voids a step. Its entry stays in place under a name that no rule knows and without a side, so that readers of a case need no filter. */
+import { randomUUID } from 'node:crypto'
+import { type Context, DomainError, domainError, type LocalizedText, type Services, sql } from '#platform'
+import { getCaseState, isOffice, parseVoidedName, toVoidedName, voidingStep } from '#procedures'
+import { dayOf } from '#rules'
+import { type CaseDetail, type EntryRow, toCaseHistory } from '../caseDetail.ts'
+import { deleteConcernedSql, insertEntriesSql, putConcernedSql, updateCaseSql } from '../storage/caseRows.ts'
+import { unpackCase } from '../storage/packed.ts'
+import { emitCaseMoved } from './applyStep.ts'
+import { syncTurns } from './assignments.ts'
+import { findBarredIds, isDecision } from './barred.ts'
+import type { CaseReader } from './parties.ts'
+import { syncVacancies } from './staffing.ts'
+import { findStepHooks } from './stepHooks.ts'
+import { assertNotOwnCase } from './validateStep.ts'
+import {
+  certificateVoidingHook,
+  describeVoiding,
+  findVoidingObstacle,
+  isOwnStep,
+  listVoidedDocuments,
+  planVoiding,
+  type VoidingPlan,
+} from './voidingPlan.ts'
+
+function buildNote(ctx: Context, plan: VoidingPlan, reason: string): EntryRow {
+  const { entry, after } = plan
+  const [step, documents, { account, post }] = [after.defined.steps[entry.step]?.words, listVoidedDocuments(plan), ctx.caller]
+  const label = {
+    zh: `撤销“${step?.zh}”${documents.map(({ zh }) => `，《${zh}》作废`).join('')}（${reason}）`,
+    en: `Voided “${step?.en}”${documents.map(({ en }) => ` and “${en}”`).join('')} (${reason})`,
+  }
+  return {
+    id: randomUUID(),
+    step: voidingStep,
+    side: '',
+    nodeId: post?.node.id ?? entry.nodeId,
+    accountId: account?.id ?? null,
+    byName: entry.byName === null ? null : (account?.name ?? null),
+    on: dayOf(ctx.now),
+    at: ctx.now.toISOString(),
+    state: getCaseState(after.life),
+    answers: { [voidingStep]: label },
+  }
+}
+
+/** Stores a voiding. The case must be locked, and the plan free of obstacles. @returns the updated case */
+export async function applyVoiding(ctx: Context, services: Services, plan: VoidingPlan, reason: string): Promise<CaseDetail> {
+  const { before, after, entry, voided } = plan
+  const { county, id, defined } = before
+  const note = buildNote(ctx, plan, reason)
+  const rows = [...after.rows, note]
+  const next = { ...after, rows, life: toCaseHistory(defined, rows, county) }
+  if (before.closedOn !== null) await unpackCase(ctx, before)
+  await ctx.query(sql`
+    update cases.entry set state = ${note.state}, side = '',
+      step = case when id = any(${voided.map((row) => row.id)}::uuid[]) then ${toVoidedName('')} || step else step end
+    where county = ${county} and case_id = ${id} and place > ${before.rows.indexOf(entry)}`)
+  const writes = [
+    insertEntriesSql(before, before.rows.length, [note]),
+    updateCaseSql(ctx, next),
+    deleteConcernedSql(before, next),
+    putConcernedSql(services, next, next.life.answers),
+  ]
+  for (const write of writes) if (write) await ctx.query(write)
+  await syncTurns(ctx, next, note.on, before)
+  await syncVacancies(ctx, next, before)
+  emitCaseMoved(ctx, next)
+  await ctx.hooks.find(certificateVoidingHook)?.apply(ctx, plan)
+  await findStepHooks(ctx, defined.code)?.stepsVoided?.(ctx, services, next, voided)
+  return next
+}
+
+/** @throws DomainError NOT_FOUND */
+function getEntry({ rows }: CaseDetail, entryId: string): EntryRow {
+  const entry = rows.find(({ id }) => id === entryId)
+  if (entry === undefined) throw new DomainError('NOT_FOUND')
+  return entry
+}
+
+/**
+ * Plans a voiding by the caller, who must be able to take the step itself.
+ * @throws DomainError WRONG_STATE or SAME_PERSON with the reason and the way forward
+ */
+async function planOwnVoiding(ctx: Context, services: Services, detail: CaseDetail, reader: CaseReader, entry: EntryRow) {
+  if (parseVoidedName(entry.step) !== undefined)
+    throw domainError('WRONG_STATE', '该步骤已撤销，请刷新后查看。', 'This step has already been voided. Refresh the page.')
+  if (!isOwnStep(ctx, detail, reader, entry))
+    throw domainError('WRONG_STATE', '只有可办理该步骤的工作人员才能撤销。', 'Only staff who may take this step can void it.')
+  const plan = await planVoiding(ctx, detail, entry)
+  const obstacle = await findVoidingObstacle(ctx, services, plan)
+  if (obstacle !== undefined) throw domainError('WRONG_STATE', obstacle.zh, obstacle.en)
+  if (!isOffice(detail.defined.sides[entry.side])) return plan
+  await assertNotOwnCase(ctx, detail, isDecision(detail.defined, entry.step), entry)
+  if ((await findBarredIds(ctx, plan.after, entry.side, [entry.step])).includes(ctx.account.id))
+    throw domainError('SAME_PERSON', '您不能办理该步骤，须由其他人员撤销。', 'You may not take this step, so another person must void it.')
+  return plan
+}
+
+/** @throws DomainError NOT_FOUND */
+export async function previewVoiding(
+  ctx: Context,
+  services: Services,
+  { whole, reader }: { whole: CaseDetail; reader: CaseReader },
+  entryId: string,
+): Promise<{ effects: LocalizedText[]; obstacle: LocalizedText | null }> {
+  const entry = getEntry(whole, entryId)
+  try {
+    return { effects: describeVoiding(ctx, await planOwnVoiding(ctx, services, whole, reader, entry)), obstacle: null }
+  } catch (error) {
+    if (!(error instanceof DomainError)) throw error
+    return { effects: [], obstacle: error.sentence }
+  }
+}
+
+/**
+ * Voids a step of a locked case. Voiding a voided step has no effect.
+ * @throws DomainError NOT_FOUND, WRONG_STATE, SAME_PERSON
+ */
+export async function voidOwnStep(
+  ctx: Context,
+  services: Services,
+  { whole, reader }: { whole: CaseDetail; reader: CaseReader },
+  entryId: string,
+  reason: string,
+): Promise<CaseDetail> {
+  const entry = getEntry(whole, entryId)
+  if (parseVoidedName(entry.step) !== undefined) return whole
+  return applyVoiding(ctx, services, await planOwnVoiding(ctx, services, whole, reader, entry), reason)
+}
