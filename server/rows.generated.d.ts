@@ -1963,6 +1963,7 @@ declare module './platform/db/rows.ts' {
       sealed: Buffer | null
       byName: string
       onDay: string
+      branchId: string | null
     }
     'dues.book': {
       county: string

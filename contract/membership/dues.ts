@@ -97,7 +97,7 @@ export const putCollection = operation({
       .min(1, '请选择已交纳党员 / select the members who paid')
       .max(500),
     way: z.enum(['CASH', 'TRANSFER']).default('CASH'),
-    /** Default: today. */
+    /** Default: today. With a past day, `items` may name former members who belonged to the branch on that day. */
     on: Day.optional(),
     gatheringId: Id.optional(),
     /** The relative (by name) or other member who delivered a single member's money. */

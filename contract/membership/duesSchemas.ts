@@ -168,6 +168,11 @@ export const DuesBook = z.object({
       proposed: z.object({ category: z.enum(categories).nullable(), fen: z.int().nullable(), from: Month }).nullable(),
     }),
   ),
+  /**
+   * For a branch's fee clerk only: members who left recently with unpaid months. `lastDay` is their last day in the branch, and `months`
+   * are the unsettled months up to it.
+   */
+  formerPeople: z.array(z.object({ memberId: Id, name: z.string(), lastDay: Day, months: z.array(DuesMonth) })).optional(),
   /** Only for callers who manage the ledger, because two readings of a total would reveal a single payment. */
   money: z.object({ balance: z.int(), toRemit: z.int(), central: z.int(), toUse: z.int() }).nullable(),
   /** The latest entries that do not concern a member. */

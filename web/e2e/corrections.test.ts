@@ -7,6 +7,7 @@ import { demoId, findNode } from '#modules/directory/organisations'
 import { transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { type BranchOffice, recordStatusChange } from '../../server/test/drivers/corrections.ts'
+import { appointDuesClerks, assessDues, fetchDuesLedger } from '../../server/test/drivers/dues.ts'
 import { registerMembers } from '../../server/test/drivers/membership.ts'
 import { signInByName } from '../../server/test/harness/person.ts'
 import { a11yViolations, createTestSite, saveScreenshot, type TestSite } from './testSite.ts'
@@ -94,4 +95,23 @@ test('the console previews a corrected day, and says why an impossible one is re
   expect(await a11yViolations(page)).toEqual([])
   await page.getByRole('button', { name: '提交复核' }).click()
   await page.getByText('已提交').first().waitFor()
+})
+
+test('a clerk records the dues of a member who has died since paying', async () => {
+  const { secretary, branch } = office
+  const name = '普永康'
+  const [memberId = ''] = await registerMembers(secretary, branch, 1, { name, branchSince: '2020-01-01' })
+  await appointDuesClerks(secretary, branch)
+  await assessDues(secretary, branch, memberId, { fen: 300_000, from: daysAgo(11).slice(0, 7) })
+  await recordStatusChange(office, { memberId, name }, 'DIED', { on: daysAgo(10) })
+  const page = await site.openAs('李阿普', '/dues/book?part=collect')
+  const card = page.locator('section', { has: page.getByRole('heading', { name: '党费补记' }) })
+  await card.getByText(name).click()
+  const button = card.getByRole('button', { name: '确认补记（15.00元）' })
+  await button.evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  await saveScreenshot(page, 'corrections-phone-dues')
+  expect(await a11yViolations(page)).toEqual([])
+  await button.click()
+  await card.getByText('已补记15.00元').waitFor()
+  expect((await fetchDuesLedger(secretary, branch)).entries).toContainEqual(expect.objectContaining({ name, on: daysAgo(11), fen: 1500 }))
 })

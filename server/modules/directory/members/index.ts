@@ -72,7 +72,7 @@ export { isOnRoster, type RosterMember, rosterOf, talliesOf } from './roster.ts'
 export { holdsMembers, updateOwnMemberPhone, saveMember as writeMember } from './write.ts'
 export { assertIdentityNumberFree } from './uniqueIdentity.ts'
 export { getIntroductionDetails, listNewlyEntered, recordAsTransferredIn, transferIn } from './letter.ts'
-export { assertNoPendingDecision, transferGuardHook, withBranchScope } from './branchScope.ts'
+export { assertNoPendingDecision, transferGuardHook, withBranchScope, withTreeScope } from './branchScope.ts'
 export { transferMembersToBranch, transferOut } from './transfer.ts'
 export { branchesOfMembers, memberColumns, memberDimensions } from './subject.ts'
 

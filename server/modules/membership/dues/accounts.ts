@@ -27,6 +27,7 @@ interface AssessmentRow extends Pick<Assessment, 'from' | 'monthly' | 'byName' |
   memberId: string
   until: string | null
   anew: boolean
+  branchId: string | null
   sealed: Buffer | null
 }
 
@@ -78,8 +79,16 @@ export const thisMonth = (ctx: Context): string => dayOf(ctx.now).slice(0, 7)
 export const isInBranch = sql`(m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL'
   and exists (select from members.affiliation a where a.county = m.county and a.member_id = m.id and a.valid_to is null))`
 
-/** Loads dues accounts. monthlyDuesSql.ts repeats the calculation. @param which an SQL condition on member `m` */
-async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<Account[]> {
+/**
+ * Loads dues accounts. monthlyDuesSql.ts repeats the calculation.
+ * @param which an SQL condition on member `m`
+ * @param isCounted selects the assessments, reliefs and imports to calculate with
+ */
+export async function readAccounts(
+  ctx: Context,
+  which: RawBuilder<unknown>,
+  isCounted: (payer: Payer, row: { on: string; branchId?: string | null }) => boolean = () => true,
+): Promise<Account[]> {
   const payers = await ctx.query(sql<Payer>`
     select m.id as "memberId", m.name, m.county, m.organisation_id, m.joined_on, m.stage = 'PROBATIONARY' as probationary, ${isInBranch} as is_at_home,
       (select l.paid_until from dues.letter l where l.member_id = m.id order by l.place desc limit 1) as letter_paid_until
@@ -88,7 +97,7 @@ async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<A
   if (ids.length === 0) return []
   const [written, paid, stays, openings] = await Promise.all([
     ctx.query(sql<AssessmentRow>`
-      select id, member_id, from_month as "from", until_month as until, anew, monthly::float8, sealed, by_name, on_day as "on"
+      select id, member_id, from_month as "from", until_month as until, anew, branch_id, monthly::float8, sealed, by_name, on_day as "on"
       from dues.assessment where member_id = any(${ids}::uuid[]) order by place`),
     ctx.query(sql<MonthPart & { memberId: string }>`
       select e.member_id, p.month, sum(p.fen)::float8 as fen from dues.entry e, jsonb_to_recordset(e.months) as p(month text, fen bigint)
@@ -105,11 +114,11 @@ async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<A
   const [writtenOf, paidOf, staysOf] = [groupByMember(written), groupByMember(paid), groupByMember(stays)]
   const openingsOf = groupByMember(openings)
   return payers.map((payer) => {
-    const own = { written: writtenOf(payer), stays: staysOf(payer) }
+    const own = { written: writtenOf(payer).filter((row) => isCounted(payer, row)), stays: staysOf(payer) }
     const all = own.written.filter(({ until }) => until === null)
     const restart = all.findLastIndex(({ anew }) => anew)
     const assessed = all.slice(Math.max(0, restart)).toSorted((a, b) => a.from.localeCompare(b.from))
-    const opening = restart < 0 ? openingsOf(payer).at(-1) : undefined
+    const opening = restart < 0 ? openingsOf(payer).findLast((row) => isCounted(payer, row)) : undefined
     const facts = { ...payer, ...own, assessed: withOpening(assessed, opening), relieved: reliefsIn(own.written), paid: paidOf(payer) }
     const months = duesMonths(facts, lastPayableMonth(ruleContextAt(ctx, payer)))
     const { letterPaidUntil } = payer
@@ -203,11 +212,20 @@ export async function lockAndLoadAccounts<Item extends { memberId: string }>(
   ctx: Context,
   branch: Node,
   items: readonly Item[],
-  pathOf = (n: number) => `body.items.${n}`,
+  pathOf?: (n: number) => string,
 ): Promise<(Item & { account: Account; path: string })[]> {
   const ids = items.map(({ memberId }) => memberId)
   await lockAccounts(ctx, ids)
-  const found = new Map((await listBranchAccounts(ctx, branch, ids)).map((account) => [account.memberId, account]))
+  return matchAccounts(items, await listBranchAccounts(ctx, branch, ids), pathOf)
+}
+
+/** Pairs each request item with its account. @throws DomainError NOT_ON_ROSTER if a member has none or is listed twice */
+export function matchAccounts<Item extends { memberId: string }, Found extends Account>(
+  items: readonly Item[],
+  accounts: readonly Found[],
+  pathOf = (n: number) => `body.items.${n}`,
+): (Item & { account: Found; path: string })[] {
+  const found = new Map(accounts.map((account) => [account.memberId, account]))
   return items.map((item, n) => {
     const [account, path] = [found.get(item.memberId), pathOf(n)]
     found.delete(item.memberId)

@@ -194,7 +194,7 @@ export async function assessDues(ctx: Context, secrets: Secrets, branch: Node, b
   await ctx.query(
     insert(
       'dues.assessment',
-      rows.map((row) => ({ ...row, byName: ctx.account.name, onDay: when.on })),
+      rows.map((row) => ({ ...row, branchId: branch.id, byName: ctx.account.name, onDay: when.on })),
     ),
   )
   for (const { id, memberId } of rows) ctx.happened('dues.assessment.set', branch, id, { person: memberId })

@@ -1,6 +1,6 @@
 /**
  * Dues collection (收缴): the clerk ticks the members who paid. The home branch collects all unpaid months, including those before a
- * transfer.
+ * transfer. A former branch can only record a payment that it received while the member belonged to it.
  */
 import type { putCollection } from '#contract/membership/dues'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
@@ -17,8 +17,9 @@ import {
   validationError,
 } from '#platform'
 import { addMonths, ruleInteger, formatFenAsYuan, formatMonthRange, calculatePaymentDue, type RuleContext } from '#rules'
-import { type Account, listBranchAccounts, assertNotTooFarAhead, lockAndLoadAccounts, ruleContextAt } from './accounts.ts'
+import { type Account, listBranchAccounts, assertNotTooFarAhead, lockAccounts, matchAccounts, ruleContextAt } from './accounts.ts'
 import { listEntries, type NewEntry, recordEntries } from './entries.ts'
+import { type FormerAccount, listFormerAccounts } from './formerMembers.ts'
 import { lockActiveLedger } from './ledgerGuards.ts'
 
 type CollectionInput = BodyOf<typeof putCollection>
@@ -70,21 +71,46 @@ async function assertValidDateAndGathering(
   if (found === undefined) throw validationError('INVALID', 'body.gatheringId', '本支部无此会议。', 'Meeting not found in this branch.')
 }
 
+/** Locks and loads the payers' accounts. A past payment day also admits the former members who belonged to the branch on that day. */
+async function lockPayers(ctx: Context, branch: Node, { items, on }: CollectionInput): Promise<(Account | FormerAccount)[]> {
+  const memberIds = items.map(({ memberId }) => memberId)
+  await lockAccounts(ctx, memberIds)
+  const current = await listBranchAccounts(ctx, branch, memberIds)
+  if (on === undefined || current.length === items.length) return current
+  return [...current, ...(await listFormerAccounts(ctx, branch, { on, memberIds }))]
+}
+
+/** @throws DomainError TOO_FAR_AHEAD if the month begins after a former member's departure */
+function assertNotAfterDeparture({ name, lastDay }: FormerAccount, until: string, path: string): void {
+  const last = lastDay.slice(0, 7)
+  if (until <= last) return
+  const { zh, en } = formatMonthRange(last)
+  throw validationError(
+    'TOO_FAR_AHEAD',
+    path,
+    `${name}已不在本支部，最多可补记至${zh}。`,
+    `${name} is no longer in this branch. The latest available month is ${en}.`,
+  )
+}
+
 /** Explains why a payment was skipped: the dues are not assessed, the amount has changed, or it is already paid. */
 async function explainSkippedPayment(
   ctx: Context,
-  { memberId, name, assessed }: Account,
+  account: Account | FormerAccount,
   until: string,
   unpaid: number | null,
 ): Promise<LocalizedText> {
-  if (assessed.length === 0)
+  const { memberId, name, assessed, opening } = account
+  const isFormer = 'lastDay' in account
+  if (assessed.length === 0 && !(isFormer && opening !== undefined))
     return { zh: `${name}的党费尚未核定，本次未登记。`, en: `Not recorded: dues for ${name} have not been assessed.` }
   if (unpaid !== null)
     return {
       zh: `${name}的应交金额已变更为${formatFenAsYuan(unpaid)}元，本次未登记，请核对后重试。`,
       en: `Not recorded: the amount due from ${name} is now ${formatFenAsYuan(unpaid)} yuan. Check and try again.`,
     }
-  const [last] = await listEntries(ctx, sql`e.member_id = ${memberId} and e.kind = 'DUES'`, 1)
+  // A former branch must not learn the new branch's collector.
+  const [last] = isFormer ? [] : await listEntries(ctx, sql`e.member_id = ${memberId} and e.kind = 'DUES'`, 1)
   const [month, by] = [formatMonthRange(until), last?.way === 'ONLINE' ? undefined : last?.byName]
   return {
     zh: `${name}截至${month.zh}的党费已交清${by === undefined ? '' : `（收款人：${by}）`}，未重复登记。多收款项请退还本人。`,
@@ -107,7 +133,7 @@ export async function collectDues(
   await assertValidDateAndGathering(ctx, branch, input, today)
   const { way, gatheringId, reason, on: onDay = today.on } = input
   const through = await describeProxyPayer(ctx, branch, input)
-  const items = await lockAndLoadAccounts(ctx, branch, input.items)
+  const items = matchAccounts(input.items, await lockPayers(ctx, branch, input))
   const idFor = (memberId: string) => uuidFromHash(hashOf([branch.id, batchId, memberId]))
   const before = await ctx.query(sql<{ id: string; contentHash: Buffer }>`
     select id, content_hash from dues.entry where id = any(${items.map(({ memberId }) => idFor(memberId))}::uuid[])`)
@@ -117,6 +143,7 @@ export async function collectDues(
     const [id, contentHash] = [idFor(memberId), hashOf([until, fen, way, through])]
     const existing = before.find((each) => each.id === id)
     if (existing?.contentHash.equals(contentHash) === false) throw new DomainError('ID_TAKEN')
+    if ('lastDay' in account) assertNotAfterDeparture(account, until, `${path}.until`)
     assertNotTooFarAhead(until, today, `${path}.until`)
     const unpaid = calculatePaymentDue(account.months, until, { ...today, on: onDay })
     if (existing === undefined && (unpaid.parts.length === 0 || unpaid.fen !== fen)) {

@@ -16,6 +16,7 @@ import {
   clerksVersionOf,
 } from './clerks.ts'
 import { listEntries, listRemittances, getBalances } from './entries.ts'
+import { listFormerAccounts } from './formerMembers.ts'
 import { listBranchProviders } from './providers.ts'
 import { listPublications } from './publish.ts'
 
@@ -58,6 +59,14 @@ async function listPaymentStatuses(ctx: Context, secrets: Secrets, branch: Node,
   }))
 }
 
+/** Lists the former members for whom the clerk can still record a payment. */
+async function listFormerPayers(ctx: Context, branch: Node): Promise<NonNullable<LedgerView['formerPeople']>> {
+  return (await listFormerAccounts(ctx, branch))
+    .filter(({ months }) => months.some(({ due, paid }) => paid < due))
+    .map(({ memberId, name, lastDay, months }) => ({ memberId, name, lastDay, months: months.filter(({ due, paid }) => due !== paid) }))
+    .toSorted((a, b) => b.lastDay.localeCompare(a.lastDay) || a.memberId.localeCompare(b.memberId))
+}
+
 /** Each online payment adds a transfer to the committee. Listed one by one, they would hide those that a clerk must act on. */
 const isNotDirectTransfer = sql`(e.kind = 'DUES' or e.way is distinct from 'ONLINE')`
 
@@ -69,11 +78,13 @@ export async function getLedgerView(ctx: Context, secrets: Secrets, node: Node):
     listPublications(ctx, [node.id]),
     above === undefined ? undefined : getLedgerSettings(ctx, above),
   ])
+  const formerPeople = book.collects && book.keeps ? await listFormerPayers(ctx, node) : undefined
   const view = {
     ...book,
     clerksVersion: clerksVersionOf({ day: book.day, clerks }),
     accountVersion: versionOf(book.account),
     people,
+    ...(formerPeople && { formerPeople }),
     publications,
     superior: {
       name: above?.name ?? (await getOutsideSuperiorName(ctx, node)),
@@ -81,7 +92,7 @@ export async function getLedgerView(ctx: Context, secrets: Secrets, node: Node):
       account: superiorLedger?.account ?? null,
     },
   }
-  ctx.audit({ operation: 'dues.getBook', county: node.county, subjectId: node.id, rows: people.length })
+  ctx.audit({ operation: 'dues.getBook', county: node.county, subjectId: node.id, rows: people.length + (formerPeople?.length ?? 0) })
   if (!book.keeps) return { ...view, money: null, entries: [], remitted: [], incoming: [], below: [] }
   const [money, entries, remitted, incoming, below] = await Promise.all([
     getBalances(ctx, node.id, book.collects),

@@ -35,7 +35,7 @@ export const reliefHooks: Partial<StepHooks> = {
       )
     const { since, until, monthly = 0 } = life.answers as { since: string; until: string; monthly?: number }
     const months = { fromMonth: since.slice(0, 7), untilMonth: until.slice(0, 7), monthly }
-    const by = { byName: ctx.account.name, onDay: dayOf(ctx.now) }
+    const by = { branchId: account.organisationId, byName: ctx.account.name, onDay: dayOf(ctx.now) }
     await ctx.query(insert('dues.assessment', { county, id, memberId, place: account.written.length + 1, ...months, ...by }))
   },
 }

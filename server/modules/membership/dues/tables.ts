@@ -16,7 +16,7 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     sealed: [{ column: 'sealed' }],
-    references: { member_id: personHandledBy('read together with the current roster') },
+    references: { member_id: personHandledBy('read together with the current roster'), branch_id: nodeHistory },
   },
   {
     table: 'dues.entry',

@@ -4,7 +4,7 @@ import { putCollection, ways } from '#contract/membership/dues'
 import type { ReturnsOf } from '#contract/operation'
 import { lastPayableMonth, calculatePaymentDue } from '#rules'
 import { call } from '../../client.ts'
-import { useT } from '../../i18n.ts'
+import { type TranslationKey, useT } from '../../i18n.ts'
 import { type LedgerProps, monthOptions, payerName } from './ledger.ts'
 import { DuesField, DuesForm } from './parts.tsx'
 import { thisMonth, useWhen, yuan } from './translations.ts'
@@ -43,7 +43,7 @@ export function CollectDuesForm({ book, organisationId, gatheringId }: LedgerPro
 
   return (
     <section className="card">
-      {done !== undefined && <CollectionResult {...done} />}
+      {done !== undefined && <CollectionResult {...done} written="dues.collect.written" />}
       <DuesField
         label={t('dues.collect.until')}
         value={until}
@@ -129,11 +129,12 @@ export function CollectDuesForm({ book, organisationId, gatheringId }: LedgerPro
 
 const formatTotal = (some: readonly { fen: number }[]) => yuan(some.reduce((sum, { fen }) => sum + fen, 0))
 
-function CollectionResult({ booked, passedOver }: ReturnsOf<typeof putCollection>) {
+/** Shows how many payments were recorded, and why any were passed over. @param written the text for the recorded ones */
+export function CollectionResult({ booked, passedOver, written }: ReturnsOf<typeof putCollection> & { written: TranslationKey }) {
   const t = useT()
   return (
     <div className="inset" role="status">
-      {booked.length > 0 && <p className="ok">{t('dues.collect.written', { count: booked.length, amount: formatTotal(booked) })}</p>}
+      {booked.length > 0 && <p className="ok">{t(written, { count: booked.length, amount: formatTotal(booked) })}</p>}
       {passedOver.map(({ memberId, why }) => (
         <p key={memberId} className="late">
           {t(why)}

@@ -13,6 +13,7 @@ import { type LedgerProps, payerName } from './ledger.ts'
 import { BankStatement } from './BankStatement.tsx'
 import { Reconciliation } from './Reconciliation.tsx'
 import { CollectDuesForm } from './CollectDuesForm.tsx'
+import { FormerMemberDues } from './FormerMemberDues.tsx'
 import { EntryActions, LedgerFunds, createEntrySubmitter } from './LedgerFunds.tsx'
 import { DuesField, CollapsibleForm, DuesForm, DuesDownloadButton, Collapsible } from './parts.tsx'
 import { paidWords, thisMonth, useWhen } from './translations.ts'
@@ -63,6 +64,7 @@ function LedgerTabs(ledgerProps: LedgerProps) {
       </nav>
       {part === 'collect' && unset > 0 && <p className="card wait-edge">{t('dues.collect.unset', { count: unset })}</p>}
       {part === 'collect' && <CollectDuesForm {...ledgerProps} gatheringId={gatheringId ?? undefined} />}
+      {part === 'collect' && <FormerMemberDues {...ledgerProps} />}
       {part === 'statement' && <BankStatement {...ledgerProps} />}
       {part === 'reconcile' && <Reconciliation organisationId={organisationId} />}
       {part === 'assess' && <AssessDuesForm {...ledgerProps} onDone={() => show({ part: 'collect' })} />}
