@@ -102,6 +102,8 @@ export const Admission = AdmissionRow.extend({
   seen: z.int(),
   /** As in a case: the latest entry of the caller's side. */
   ownEntryId: Id.optional(),
+  /** One line for each step that was voided: when, by whom and why. */
+  voidings: z.array(Sentence).optional(),
   /** The committee's reason for returning the case, until the branch takes the next step. */
   returned: z.string().nullable(),
   /** The last meeting's resolution, while it awaits the committee's decision. */

@@ -5,7 +5,6 @@
  */
 import type { Permission } from '#contract/roles'
 import type { LocalizedText } from '#rules'
-import type { Voiding } from './voiding.ts'
 
 /** Builds a bilingual text. */
 export const say = (zh: string, en: string): LocalizedText => ({ zh, en })
@@ -370,6 +369,12 @@ export interface Step<C = Condition> {
 export type Correction =
   | (({ voidedState: string } | { reopens: readonly string[] }) & { dayField?: string })
   | { voids?: readonly string[]; remedy: LocalizedText }
+
+/**
+ * Which steps of a procedure an office can void: `all`, all `except` some, or, without that list, none. `remedy` tells the user what to do
+ * about the other steps.
+ */
+export type Voiding = 'all' | { except?: readonly string[]; remedy: LocalizedText }
 
 /** The step name of a timeline entry that corrects an earlier one, whose id is its answer `correctedEntryId`. No definition may use it. */
 export const correctionStep = 'entryCorrected'

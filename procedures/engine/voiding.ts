@@ -1,12 +1,6 @@
 /** Voiding a step that an office took by mistake (docs/adr/0050-corrections.md). */
 import type { LocalizedText } from '#rules'
-import { say } from './procedure.ts'
-
-/**
- * Which steps of a procedure an office can void: `all`, all `except` some, or, without that list, none. `remedy` tells the user what to do
- * about the other steps.
- */
-export type Voiding = 'all' | { except?: readonly string[]; remedy: LocalizedText }
+import { say, type Voiding } from './procedure.ts'
 
 /** The step name of the entry that says who voided a step, and why. No definition may use it. */
 export const voidingStep = 'stepVoided'

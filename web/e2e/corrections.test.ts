@@ -1,4 +1,6 @@
-/** A secretary undoes a wrong death from her phone, and corrects the day of another in the console. */
+/** Users undo mistakes on the phone and in the console: a death, a dues payment, and steps of cases. */
+import { randomUUID } from 'node:crypto'
+import { openMyCase } from '#contract/core/cases'
 import { me } from '#contract/portal/identity'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { getMember } from '#contract/directory/members'
@@ -6,10 +8,12 @@ import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { demoId, findNode } from '#modules/directory/organisations'
 import { transact } from '#platform'
 import { addDays, dayOf } from '#rules'
+import { applyForAdmission, nextApplicantIdentityNumber, readAdmission, takeAdmissionStep } from '../../server/test/drivers/admission.ts'
 import { type BranchOffice, recordStatusChange } from '../../server/test/drivers/corrections.ts'
 import { appointDuesClerks, assessDues, fetchDuesLedger } from '../../server/test/drivers/dues.ts'
 import { registerMembers } from '../../server/test/drivers/membership.ts'
-import { signInByName } from '../../server/test/harness/person.ts'
+import { deskOf } from '../../server/test/fixtures/offices.ts'
+import { signInAs, signInByName } from '../../server/test/harness/person.ts'
 import { a11yViolations, createTestSite, saveScreenshot, type TestSite } from './testSite.ts'
 
 let site: TestSite
@@ -114,4 +118,57 @@ test('a clerk records the dues of a member who has died since paying', async () 
   await button.click()
   await card.getByText('已补记15.00元').waitFor()
   expect((await fetchDuesLedger(secretary, branch)).entries).toContainEqual(expect.objectContaining({ name, on: daysAgo(11), fen: 1500 }))
+})
+
+test('a counter voids a wrong refusal in the console, after a preview', async () => {
+  const clerk = await signInByName(site.app, '罗小琴', 'CASE_OFFICER')
+  const organisationId = (await clerk.call(me)).posts.find(({ id }) => id === clerk.postId)?.organisationId ?? ''
+  const desk = deskOf(clerk, organisationId)
+  const applicant = { name: '普老根', identityNumber: nextApplicantIdentityNumber(), phone: '' }
+  const caseId = await desk.open(
+    'service.old-age-allowance',
+    { applicant, account: '6230000000001234', delivery: 'ELECTRONIC' },
+    '532530102201',
+  )
+  await desk.take(caseId, 'decline', { reason: '不属于本镇办理', where: '户籍所在乡镇' })
+  const page = await site.openAs('罗小琴', `/console/cases?case=${caseId}`, { size: 'console' })
+  await page.getByRole('button', { name: '录错了？' }).click()
+  await page.getByText('办件状态为“待受理”').waitFor()
+  await page.getByLabel('撤销原因').fill('看错了住址')
+  await saveScreenshot(page, 'corrections-console-step')
+  expect(await a11yViolations(page)).toEqual([])
+  await page.getByRole('button', { name: '确认撤销' }).click()
+  await page.getByText('不予受理（已撤销）').waitFor()
+  await page.getByRole('button', { name: '受理', exact: true }).waitFor()
+  await page.getByText('不予受理（已撤销）').scrollIntoViewIfNeeded()
+  await saveScreenshot(page, 'corrections-console-step-voided')
+})
+
+test('a secretary voids a step of an admission and of a room booking on her phone', async () => {
+  const actors = { ...office, app: site.app, recorder: office.secretary }
+  const { id } = await applyForAdmission(actors, '普小华', daysAgo(20))
+  await takeAdmissionStep(actors, id, 'talk', { talkedOn: daysAgo(5), gist: '入党动机端正。' })
+  const page = await site.openAs('李阿普', `/admissions/${id}?of=${office.branch.id}`)
+  await page.getByRole('button', { name: '录错了？' }).click()
+  await page.getByLabel('撤销原因').fill('谈话对象是另一位申请人')
+  await saveScreenshot(page, 'corrections-phone-step')
+  expect(await a11yViolations(page)).toEqual([])
+  await page.getByRole('button', { name: '确认撤销' }).click()
+  await page.getByText(/撤销“登记谈话”（谈话对象是另一位申请人）/).waitFor()
+  expect((await readAdmission(actors, id)).state).toBe('APPLIED')
+
+  const [memberId = ''] = await registerMembers(office.secretary, office.branch, 1, { name: '普小琴' })
+  const member = await signInAs(site.app, { role: 'MEMBER', node: office.branch, memberId, name: '普小琴' })
+  const body = { procedure: 'room-loan', version: 1, answers: { purpose: '排练节目', usedOn: daysAgo(-3) } }
+  const { id: caseId } = await member.call(openMyCase, { params: { caseId: randomUUID() }, body })
+  await deskOf(office.secretary, office.branch.id).take(caseId, 'lend')
+  await page.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
+  await page.goto(new URL(`/cases/${caseId}?of=${office.branch.id}`, page.url()).href)
+  await page.getByRole('button', { name: '录错了？' }).click()
+  await page.getByText('《活动室借用单》作废').waitFor()
+  await page.getByLabel('撤销原因').fill('当天已有会议')
+  await saveScreenshot(page, 'corrections-phone-step-elder')
+  expect(await a11yViolations(page, 'elder')).toEqual([])
+  await page.getByRole('button', { name: '确认撤销' }).click()
+  await page.getByText('同意（已撤销）').waitFor()
 })

@@ -70,9 +70,11 @@ const recordWriters: Writers = {
     'core/cases/storage/erase.ts': 'erases personal data',
     'core/cases/storage/pack.ts': 'packs closed cases',
     'core/cases/storage/packed.ts': 'unpacks them',
+    'core/cases/workflow/voidStep.ts': 'renames a voided step',
   },
   'certificates.edition': {
     'core/certificates/certificate.ts': 'issues a certificate',
+    'core/certificates/voiding.ts': 'voids it with its step',
     'core/certificates/reissueAndRevoke.ts': 'replaces or revokes an issued one',
   },
   'members.member': {

@@ -13,8 +13,8 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { findNodes, loadGoLiveDays, nameOf, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, pageByOffset, type RawBuilder, type Services, sql } from '#platform'
-import { type Answers, isDerivedField } from '#procedures'
-import { admissionApprovalDeadline, dayOf } from '#rules'
+import { type Answers, isDerivedField, isLocalizedText, voidingStep } from '#procedures'
+import { admissionApprovalDeadline, dayOf, formatDayWithYear } from '#rules'
 import { canApproveAdmissions, findQuota, getBookStock, readOwnQuotas } from './booklets.ts'
 import { listCorrectableDates, isCorrection } from './stepDates.ts'
 import { isCandidate } from './join.ts'
@@ -209,6 +209,12 @@ async function listAvailableSteps(
 const serializeFacts = (facts: readonly (readonly [zh: string, en: string, value: string])[]) =>
   facts.flatMap(([zh, en, value]) => (value === '' ? [] : [{ words: { zh, en }, value }]))
 
+const listVoidings = ({ rows }: CaseDetail): NonNullable<AdmissionView['voidings']> =>
+  rows.flatMap(({ answers: { [voidingStep]: label }, on, byName }) => {
+    const day = formatDayWithYear(on)
+    return isLocalizedText(label) ? localized(`${day.zh} ${byName ?? ''} ${label.zh}`, `${day.en}, ${byName ?? ''}: ${label.en}`) : []
+  })
+
 export async function serializeAdmission(ctx: Context, keys: Keys, detail: CaseDetail): Promise<AdmissionView> {
   const [progress, today] = [progressOf(detail), dayOf(ctx.now)]
   const { answers, state } = progress
@@ -235,6 +241,7 @@ export async function serializeAdmission(ctx: Context, keys: Keys, detail: CaseD
       ...listDocuments(progress, today),
     ],
     ...(await listAvailableSteps(ctx, keys, detail, decided?.step)),
+    voidings: listVoidings(detail),
     seen: detail.rows.length,
     returned: textAnswer(last?.answers ?? {}, 'reason') || null,
     resolved: [13, 16, 17, 24].includes(row.next?.number ?? 0)

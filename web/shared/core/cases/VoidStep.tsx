@@ -1,7 +1,7 @@
 /** Lets an office void its latest step in a case: a preview of what changes, or why it cannot, and the reason. */
 import { type ComponentType, type ReactElement, useState } from 'react'
 import { previewVoidStep, voidStep } from '#contract/core/caseCorrections'
-import type { Answers, CompiledCondition, Form } from '#procedures'
+import type { Answers } from '#procedures'
 import { addTranslations, useT } from '../../i18n.ts'
 import type { FormProps } from '../../membership/admission/translations.ts'
 import { useAction, useOperation } from '../../query.ts'
@@ -15,8 +15,6 @@ declare global {
   interface TranslationKeys extends KeysOf<{ voidStep: typeof zh }> {}
 }
 
-const reasonForm: Form<CompiledCondition> = { reason: { words: { zh: zh.reason, en: en.reason }, type: 'text' } }
-
 export interface VoidStepProps {
   organisationId: string
   caseId: string
@@ -26,45 +24,33 @@ export interface VoidStepProps {
   Form: ComponentType<FormProps>
 }
 
-export function VoidStep({ entryId, ...props }: VoidStepProps): ReactElement {
+export function VoidStep({ entryId, ...props }: VoidStepProps): ReactElement | null {
   const t = useT()
   // Kept in state, so that a step that a colleague takes meanwhile is not voided in its place.
   const [chosenId, setChosenId] = useState<string>()
-  const [isDone, setDone] = useState(false)
-  function open(id: string | undefined, done = false) {
-    setChosenId(id)
-    setDone(done)
-  }
-  if (chosenId !== undefined) return <VoidStepForm {...props} entryId={chosenId} onClose={(done) => open(undefined, done)} />
+  if (chosenId !== undefined) return <VoidStepForm {...props} entryId={chosenId} onClose={() => setChosenId(undefined)} />
+  if (entryId === undefined) return null
   return (
-    <>
-      {isDone && (
-        <p className="ok" role="status">
-          {t('voidStep.done')}
-        </p>
-      )}
-      {entryId !== undefined && (
-        <p>
-          <button type="button" className="text" onClick={() => open(entryId)}>
-            {t('voidStep.open')}
-          </button>
-        </p>
-      )}
-    </>
+    <p>
+      <button type="button" className="text" onClick={() => setChosenId(entryId)}>
+        {t('voidStep.open')}
+      </button>
+    </p>
   )
 }
 
-function VoidStepForm({ Form: ReasonForm, onClose, ...params }: VoidStepProps & { entryId: string; onClose: (done: boolean) => void }) {
+function VoidStepForm({ Form: ReasonForm, onClose, ...params }: VoidStepProps & { entryId: string; onClose: () => void }) {
   const t = useT()
   const voiding = useAction(voidStep)
   const preview = useOperation(previewVoidStep, { params }, { staleTime: 0, enabled: !voiding.busy })
   if (preview.data === undefined)
     return preview.error ? <Failed problem={preview.error} retry={() => void preview.refetch()} /> : <Loading />
   const { effects, obstacle } = preview.data
+  const label = t('voidStep.reason')
   async function send({ reason }: Answers, clear: () => void) {
     await voiding.run({ params, body: { reason: String(reason) } })
     clear()
-    onClose(true)
+    onClose()
   }
   return (
     <section className="inset" aria-label={t('voidStep.title')}>
@@ -77,7 +63,7 @@ function VoidStepForm({ Form: ReasonForm, onClose, ...params }: VoidStepProps & 
             ))}
           </ul>
           <ReasonForm
-            form={reasonForm}
+            form={{ reason: { words: { zh: label, en: label }, type: 'text' } }}
             name={`${params.entryId}.void`}
             act={t('voidStep.submit')}
             before={{}}
@@ -85,13 +71,13 @@ function VoidStepForm({ Form: ReasonForm, onClose, ...params }: VoidStepProps & 
             problem={voiding.problem}
             // The form shows the error.
             onSend={(answers, clear) => void send(answers, clear).catch(() => {})}
-            onClose={() => onClose(false)}
+            onClose={onClose}
           />
         </>
       ) : (
         <>
           <p role="alert">{t(obstacle)}</p>
-          <button type="button" className="text" onClick={() => onClose(false)}>
+          <button type="button" className="text" onClick={onClose}>
             {t('voidStep.close')}
           </button>
         </>

@@ -35,6 +35,11 @@ export function AdmissionProgress({ admission, face }: AdmissionProgressProps) {
           <AdmissionActions admission={admission} face={face} />
         </section>
       )}
+      {admission.voidings?.map((line, n) => (
+        <p key={n} className="quiet">
+          {t(line)}
+        </p>
+      ))}
       <VoidStep key={admission.id} organisationId={officeId} caseId={admission.id} entryId={admission.ownEntryId} Form={face.Form} />
       <AdmissionDocuments admission={admission} />
       <Stages stages={stages} />

@@ -2,7 +2,6 @@
 import { type Context, defineHook, type LocalizedText, type Node, type Services } from '#platform'
 import { type Answers, kindOf } from '#procedures'
 import type { EntryRow, CaseDetail } from '../caseDetail.ts'
-import type { VoidingPlan } from './voidingPlan.ts'
 
 interface OpeningContext {
   /** The id of the new case. Absent for demo data. */
@@ -17,6 +16,17 @@ interface OpeningContext {
   on: string
   /** The caller wants a date refused that could not be stored as entered. */
   strictDates?: boolean | undefined
+}
+
+export interface VoidingPlan {
+  before: CaseDetail
+  /** The case without the voided entries. */
+  after: CaseDetail
+  entry: EntryRow
+  /** The entry, and the automatic steps that it set off. */
+  voided: readonly EntryRow[]
+  /** The first entry since that stays valid. It prevents the voiding. */
+  later: EntryRow | undefined
 }
 
 export interface StepHooks {

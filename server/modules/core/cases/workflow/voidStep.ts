@@ -11,17 +11,9 @@ import { syncTurns } from './assignments.ts'
 import { findBarredIds, isDecision } from './barred.ts'
 import type { CaseReader } from './parties.ts'
 import { syncVacancies } from './staffing.ts'
-import { findStepHooks } from './stepHooks.ts'
+import { findStepHooks, type VoidingPlan } from './stepHooks.ts'
 import { assertNotOwnCase } from './validateStep.ts'
-import {
-  certificateVoidingHook,
-  describeVoiding,
-  findVoidingObstacle,
-  isOwnStep,
-  listVoidedDocuments,
-  planVoiding,
-  type VoidingPlan,
-} from './voidingPlan.ts'
+import { certificateVoidingHook, describeVoiding, findVoidingObstacle, isOwnStep, listVoidedDocuments, planVoiding } from './voidingPlan.ts'
 
 function buildNote(ctx: Context, plan: VoidingPlan, reason: string): EntryRow {
   const { entry, after } = plan

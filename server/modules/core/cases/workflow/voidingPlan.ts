@@ -16,18 +16,7 @@ import { addDays, dayOf, formatDayWithYear, ruleInteger } from '#rules'
 import { type CaseDetail, type EntryRow, resolveOffices, toCaseHistory } from '../caseDetail.ts'
 import { assertOncePerYear, assertOneOpenAtATime } from '../openingChecks.ts'
 import type { CaseReader } from './parties.ts'
-import { findStepHooks } from './stepHooks.ts'
-
-export interface VoidingPlan {
-  before: CaseDetail
-  /** The case without the voided entries. */
-  after: CaseDetail
-  entry: EntryRow
-  /** The entry, and the automatic steps that it set off. */
-  voided: readonly EntryRow[]
-  /** The first entry since that stays valid. It prevents the voiding. */
-  later: EntryRow | undefined
-}
+import { findStepHooks, type VoidingPlan } from './stepHooks.ts'
 
 /** Lets the certificates module follow a voiding. */
 export const certificateVoidingHook = defineSingleHook<{
@@ -140,8 +129,8 @@ export function describeVoiding(ctx: Context, plan: VoidingPlan): LocalizedText[
     ...(ctx.hooks.find(certificateVoidingHook)?.describe(plan) ?? []),
     ...(findStepHooks(ctx, defined.code)?.describeVoiding?.(plan) ?? []),
     {
-      zh: '原记录和撤销原因保留在办理过程中，当事人可见。',
-      en: 'The entry and the reason stay on the timeline, which the applicant can see.',
+      zh: '原记录和撤销原因保留备查，可查看本件的人员均可见。',
+      en: 'The entry and the reason are kept. Everyone who can read the case sees them.',
     },
   ]
 }
