@@ -4,6 +4,7 @@ import {
   type Context,
   type Event,
   deleteNotifications,
+  findAccountsBySubject,
   type LocalizedText,
   notify,
   type Projection,
@@ -80,10 +81,9 @@ export const caseNotificationsProjection: Projection = {
     const offices = await ctx.query(sql<{ nodeId: string }>`
       select distinct t.node_id from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id
       where k.id = any(${ids}::uuid[]) and t.node_id is not null`)
-    await notifyOfficers(
-      ctx,
-      offices.map(({ nodeId }) => nodeId),
-    )
+    const unassigned = events.filter(({ type }) => type === 'cases.case.unassigned')
+    await notifyUnassignedMembers(ctx, unassigned)
+    await notifyOfficers(ctx, [...new Set([...offices, ...unassigned].map(({ nodeId }) => nodeId))])
   },
   // Sent notifications are not rebuilt.
   async reset() {},
@@ -128,6 +128,27 @@ async function notifyApplicants(ctx: Context, moved: readonly MovedCase[], event
       ]
     }),
   )
+}
+
+/** Replaces the notification of a member who was named only by a voided step. They can no longer open the case. */
+async function notifyUnassignedMembers(ctx: Context, events: readonly Event[]): Promise<void> {
+  for (const { id: eventId, subjectId, data } of events) {
+    if (typeof data['personId'] !== 'string') continue
+    const accountId = (await findAccountsBySubject(ctx, [data['personId']])).get(data['personId'])
+    if (accountId === undefined) continue
+    await notify(ctx, [
+      {
+        accountId,
+        kind: 'cases.moved',
+        title: { zh: '此前指派给您的一件事项已撤销指派', en: 'A case is no longer assigned to you' },
+        body: { zh: '该指派录入有误，无须办理。', en: 'It was assigned by mistake. You need not act.' },
+        because: reasons.named,
+        href: '/services',
+        once: `cases.moved:${subjectId}:${eventId}`,
+        insteadOf: `cases.moved:${subjectId}`,
+      },
+    ])
+  }
 }
 
 /** Checks whether a case in this state waits for the applicant or a named member. */

@@ -13,6 +13,7 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { runJobBatch, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { remindMembers } from './workflow/reminders.ts'
+import { voidOwnStep } from '../../../test/drivers/corrections.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
 const today = dayOf(new Date())
@@ -275,4 +276,16 @@ describe('a rectification item', () => {
     expect(await list(member(7), { view: 'all', procedure: 'promise', filed: '2022' })).toMatchObject([{ id: promise, name }])
     await member(7).call(contract.moveMyCase, memberStepRequest(open, 'finish', { done: '换了' }))
   })
+})
+
+test('a member who was made the owner by a voided step is told, and can no longer read the item', async () => {
+  const caseId = await createItem(0)
+  await recorder.call(contract.takeStep, officeStepRequest(caseId, 'change', item(9).answers))
+  await testApp.catchUp()
+  await voidOwnStep({ person: recorder, organisationId: organisationId() }, caseId)
+  await testApp.catchUp()
+  expect((await member(9).refusal(contract.getMyCase, { params: { caseId } })).code).toBe('NOT_FOUND')
+  const { items } = await member(9).call(listNotifications)
+  expect([items[0]?.body.zh, items.filter(({ href }) => href?.includes(caseId))]).toEqual(['该指派录入有误，无须办理。', []])
+  expect((await member(0).call(contract.getMyCase, { params: { caseId } })).waitsFor).toMatchObject([{ yours: true }])
 })

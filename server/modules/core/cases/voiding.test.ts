@@ -12,7 +12,7 @@ import { checkCharacter, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { ask, figuresByName } from '../../../test/drivers/analytics.ts'
 import { findOwnStep, previewOwnStep, voidOwnStep } from '../../../test/drivers/corrections.ts'
-import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { type Desk, deskAt, readLatestDocument, seedOffices } from '../../../test/fixtures/offices.ts'
 import { runJobToEnd, runQueuedJobs } from '../../../test/harness/passTime.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
@@ -127,6 +127,28 @@ test('steps are voided from the latest back, each by its own side, and a voided 
   expect(await desks.civilHead.refused(id, 'grant', { amount: 5000 })).toContain('条件')
 })
 
+test('an office that got the case only through the voided step loses it, and an earlier notice reads as before', async () => {
+  const id = await apply(allowance, { applicant: person('李老根'), account: '6230000000001234', delivery: 'ELECTRONIC' })
+  const params = { organisationId: desks.civil.organisationId, caseId: id }
+  await desks.window.take(id, 'accept')
+  await desks.civil.person.call(cases.getCase, { params })
+  await voidOwnStep(desks.window, id)
+  expect((await desks.civil.person.refusal(cases.getCase, { params })).code).toBe('NOT_FOUND')
+  await desks.window.take(id, 'return', { what: '请补银行卡照片' })
+  const notice = await readLatestDocument(testApp, resident, id)
+  await desks.window.take(id, 'stop', { reason: '申请人迁出' })
+  await voidOwnStep(desks.window, id)
+  expect(await readLatestDocument(testApp, resident, id)).toBe(notice)
+})
+
+test('a refusal stays if the applicant has applied again', async () => {
+  const applicant = person('何老根')
+  const id = await examinedAllowance(applicant)
+  await desks.civilHead.take(id, 'refuse', { reason: '年龄不符' })
+  await examinedAllowance(applicant)
+  expect((await previewOwnStep(desks.civilHead, id)).obstacle?.zh).toContain('此后已重新申请')
+})
+
 test('a repeated or concurrent voiding takes effect once, and a late repeat of the step does not take it again', async () => {
   const id = await examinedAllowance()
   const params = { organisationId: desks.civilHead.organisationId, caseId: id, entryId: randomUUID() }
@@ -151,6 +173,7 @@ test('a voided grant voids the certificate for its verifier and the death that i
   expect(await resident.call(getMyCertificate, { params: { caseId: id } })).toEqual({ certificate: null })
   await desks.chief.take(id, 'grant')
   expect([await verify(await downloadToken(id)), await verify(token), await isSaidDead()]).toEqual(['GENUINE', 'TAKEN_BACK', true])
+  expect(await readLatestDocument(testApp, resident, id)).not.toContain('原证作废')
 })
 
 test('a voided delivery keeps the certificate valid, and a revoked certificate is never restored', async () => {
@@ -207,9 +230,18 @@ test('an applicant who was sent “已办结” is told that the case goes on, a
   await deliver()
   await desks.civilHead.take(id, 'grant', { amount: 5000 })
   await deliver()
+  // The next mistake is corrected before the jobs run.
+  await voidOwnStep(desks.civilHead, id)
+  await desks.civilHead.take(id, 'grant', { amount: 6000 })
+  await deliver()
   await expect
     .poll(() => testApp.messages.flatMap((message) => (message.phone === phone ? [message.text] : [])))
-    .toEqual([expect.stringContaining('已办结'), expect.stringContaining('已撤销'), expect.stringContaining('已办结')])
+    .toEqual([
+      expect.stringContaining('已办结'),
+      expect.stringContaining('已撤销'),
+      expect.stringContaining('已办结'),
+      expect.stringContaining('已撤销'),
+    ])
 })
 
 test('the data centre counts a case as closed only on the day of the decision that stands', async () => {

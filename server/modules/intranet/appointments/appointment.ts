@@ -10,7 +10,7 @@ import {
   isUnitOnly,
   readCadreFileAudited,
 } from '#modules/intranet/cadres'
-import { type StepHooks, loadListedAnswers, type CaseDetail } from '#modules/core/cases'
+import { type StepHooks, loadListedAnswers, newerCaseObstacle, type CaseDetail } from '#modules/core/cases'
 import { holds } from '#contract/roles'
 import { withdrawNotice } from '#modules/core/exchange'
 import {
@@ -302,15 +302,20 @@ export const personnelCaseHooks = (handlers: Readonly<Record<string, StepHandler
   },
 })
 
+/** Checks whether this candidate's appointment to this position is in progress. Lock the positions first. */
+async function hasOpenAppointment(ctx: Context, services: Services, office: Node, answers: Answers): Promise<boolean> {
+  const others = await loadListedAnswers(ctx, services, await listOpenAppointments(ctx, office, selectedId(answers, 'position')))
+  return [...others.values()].some((other) => selectedId(other, 'candidate') === selectedId(answers, 'candidate'))
+}
+
 export const appointmentHooks: Partial<StepHooks> = {
   ...personnelCaseHooks(stepHandlers),
   async opens(ctx, services, { organisation: office, caseId }, input) {
     if (office === null) throw new DomainError('NOT_ALLOWED')
-    const [cadreId, positionId] = [selectedId(input, 'candidate'), selectedId(input, 'position')]
+    const cadreId = selectedId(input, 'candidate')
     await readCadreFileAudited(ctx, services, office, cadreId, 'APPOINTMENT', { only: ['BASIC', 'CAREER', 'CONDUCT', 'FAMILY'] })
     await lockPositions(ctx, office)
-    const others = await loadListedAnswers(ctx, services, await listOpenAppointments(ctx, office, positionId))
-    if ([...others.values()].some((other) => selectedId(other, 'candidate') === cadreId))
+    if (await hasOpenAppointment(ctx, services, office, input))
       throw validationError(
         'INVALID',
         'body.answers.candidate',
@@ -324,6 +329,12 @@ export const appointmentHooks: Partial<StepHooks> = {
       ...officesToLeave(staffing, input),
       apart: await listConflictedAccounts(ctx, office, [cadreId]),
     }
+  },
+  async findVoidingObstacle(ctx, { before }, services) {
+    if (before.closedOn === null) return undefined
+    const office = await getCaseOffice(ctx, before)
+    await lockPositions(ctx, office)
+    return (await hasOpenAppointment(ctx, services, office, before.life.answers)) ? newerCaseObstacle : undefined
   },
   async moved(ctx, services, detail, added) {
     const step = added[0]?.step ?? ''

@@ -20,6 +20,7 @@ import {
   takeCadreStep,
   defaultAppointmentAnswers,
 } from '../../../test/drivers/appointments.ts'
+import { previewOwnStep, voidOwnStep } from '../../../test/drivers/corrections.ts'
 import { createCadreFile, addCadreFact } from '../../../test/drivers/cadres.ts'
 import { transferPackages, pairZones } from '../../../test/drivers/exchange.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
@@ -233,6 +234,18 @@ test('abolishing a position ends its pending appointment and withdraws the notic
   expect((await officer.refusal(openCase, motion(candidate, chief))).fields).toMatchObject([{ path: 'body.answers.position' }])
   await transferPackages(intranet, extranet)
   expect(await publicNoticeTitles()).toBe('[]')
+})
+
+test('a vote that was entered wrongly can be voided, unless a new motion has replaced its case', async () => {
+  const [candidate, position] = [await createCadre('误录'), (await createBureau(officer, office, '误录局')).deputy]
+  const running = await advanceToInspected(candidate, position)
+  const desk = { person: head, organisationId: office.id }
+  const reject = () => takeCadreStep(head, running, 'decide', { ...defaultAppointmentAnswers(today).decide, agree: 0, disagree: 9 })
+  await reject()
+  expect((await voidOwnStep(desk, running.caseId)).end).toBeNull()
+  await reject()
+  await advanceToInspected(candidate, position)
+  expect((await previewOwnStep(desk, running.caseId)).obstacle?.zh).toContain('此后已重新申请')
 })
 
 test('an upheld objection ends the appointment and withdraws the notice', async () => {

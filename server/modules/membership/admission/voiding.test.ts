@@ -79,14 +79,14 @@ test('a wrong approval is voided with its ledger entry once the later steps are,
   expect(await snapshot(id)).toEqual(beforeFull)
 })
 
-test('an admission with a voided step and a voided death moves with its candidate', async () => {
+test('a voided death does not prevent voiding an earlier step, and the admission still moves with its candidate', async () => {
   const { id, memberId, name } = await applyForAdmission(actors, '误录试三', '2022-01-10')
   await advanceAdmission(actors, id, stepNumber.place + 1)
-  await voidOwnStep(atBranch(), id)
   await recordStatusChange(actors, { memberId, name }, 'DIED', { on: dayOf(new Date()) })
   await settleMemberChanges(testApp)
   await correctChange(actors, memberId, 'DIED')
   await settleMemberChanges(testApp)
+  await voidOwnStep(atBranch(), id)
   const to = testApp.node('乙村党支部')
   await actors.admin.call(transferMember, {
     params: { organisationId: actors.committee.id, memberId },

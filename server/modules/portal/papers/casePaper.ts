@@ -5,6 +5,7 @@ import {
   type CompiledCondition,
   type Field,
   type Form,
+  isEffective,
   isLocalizedText,
   isOffice,
   isPerson,
@@ -194,7 +195,7 @@ export async function writeCasePaper(
     if (guide.promised !== null) pdf.paragraph(`受理后${guide.promised.zh}内办结。`, small)
   } else {
     const by = entry.by.zh === '' || entry.by.zh === systemActorName ? '按规定' : `经${signer}办理`
-    const last = entry.id === caseDetail.entries.at(-1)?.id
+    const last = entry.id === caseDetail.entries.findLast(isEffective)?.id
     pdf.paragraph(
       `${subject}，${by}，现通知如下：${last && steps[entry.step]?.paper === undefined ? caseDetail.stateWords.zh : entry.words.zh}。`,
     )

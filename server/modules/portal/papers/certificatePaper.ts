@@ -69,6 +69,7 @@ async function writeValidCertificate(caseDetail: Case, certificate: SignedCertif
     holder,
     validFrom,
     validUntil,
+    earlier,
     present,
   } = certificate
   // Use the latest correction of a typo, if there is one.
@@ -78,14 +79,14 @@ async function writeValidCertificate(caseDetail: Case, certificate: SignedCertif
   // Some results are decisions, which have no holder.
   const ruling = rulingParagraphs(answers)
   const isDecision = ruling !== undefined || /(决定|裁决)书$/.test(title)
-  const reissueNote = `第${present.edition - 1}次，${formatDay(dayOfMoment(present.issuedAt))}；原证作废`
+  const reissueNote = `第${earlier.length}次，${formatDay(dayOfMoment(present.issuedAt))}；原证作废`
   const facts = [
     [isDecision || holder !== person?.name ? '申请人' : '持证人', person?.name ?? ''],
     ['身份证号', person === undefined ? '' : maskIdentity(person.identityNumber)],
     ['事项', caseDetail.words.zh === title ? '' : caseDetail.words.zh],
     ...certifiedFacts(caseDetail, guide, answers),
     ['有效期', validUntil === null ? '' : `${formatDay(validFrom)}至${formatDay(validUntil)}`],
-    ['补发', present.edition === 1 ? '' : reissueNote],
+    ['补发', earlier.length === 0 ? '' : reissueNote],
   ].filter(([, text]) => text !== '')
   const basis = answers['promise'] === true ? '和申请人的承诺' : ruling === undefined ? '，经审查符合条件' : ''
   const isFull = facts.length > 6 || ruling !== undefined
@@ -97,7 +98,7 @@ async function writeValidCertificate(caseDetail: Case, certificate: SignedCertif
     Object.values(findProcedure(caseDetail.procedure, caseDetail.version)?.states ?? {}).find(({ paper }) => paper?.zh === title) ?? {}
   if (reads !== undefined && entry !== undefined) {
     for (const text of fillTemplate(reads, guide, caseDetail, entry)) pdf.paragraph(text)
-    if (present.edition > 1) pdf.paragraph(`补发：${reissueNote}`, note)
+    if (earlier.length > 0) pdf.paragraph(`补发：${reissueNote}`, note)
   } else {
     pdf.paragraph(`根据${guide.source.zh}${basis}，${isDecision ? '作出本决定' : '特发此证'}。`, isFull ? small : body)
     pdf.gap(14)

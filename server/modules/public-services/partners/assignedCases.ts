@@ -14,7 +14,7 @@ import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
 import { holds } from '#contract/roles'
 import { type Context, DomainError, onBehalfOf, isId, pageOf, type Services, sql, invalidCursor } from '#platform'
-import { getAttachedFiles, list } from '#procedures'
+import { getAttachedFiles, list, toVoidedName } from '#procedures'
 import { dayOf } from '#rules'
 import { type Partner, authenticatePartner, renewKeyError } from './partners.ts'
 
@@ -123,7 +123,7 @@ export async function takeAssignedCaseStep(
 ): Promise<void> {
   const { defined, rows, life } = detail
   const existing = rows.find(({ id }) => id === entryId)
-  if (existing?.step === step && existing.nodeId === partner.agencyId) return
+  if (existing?.nodeId === partner.agencyId && [step, toVoidedName(step)].includes(existing.step)) return
   if (existing !== undefined) throw new DomainError('ID_TAKEN')
   const { by = [], form = '', notWhoDid = [], recuses } = Object.hasOwn(defined.steps, step) ? (defined.steps[step] ?? {}) : {}
   const side = (recuses === true ? undefined : list(by).find((one) => sidesOf(partner, detail).includes(one))) ?? ''

@@ -5,7 +5,6 @@
 import { randomBytes } from 'node:crypto'
 import { smsContent } from '#contract/administration/smsTemplates'
 import { addJob, rateLimit, type Context, DomainError, type Job, notify, type Projection, type Services, sql, forEachItem } from '#platform'
-import { voidingStep } from '#procedures'
 import { dayOf } from '#rules'
 import { hashOfSecret } from './rate.ts'
 import { findApplicant, findRatableCase, isRatable, isStaffPhone, readCase } from './ratable.ts'
@@ -21,8 +20,10 @@ export const ratingLinksProjection: Projection = {
   listens: ['cases.case.moved'],
   async apply(ctx, events) {
     const ids = [...new Set(events.map(({ subjectId }) => subjectId))]
-    const voidedIds = events.flatMap(({ subjectId, data }) => (data['step'] === voidingStep ? [subjectId] : []))
-    for (const id of new Set(voidedIds)) await addJob(ctx, 'ratings.tellReopened', { id })
+    for (const { county, subjectId: id } of events.filter(({ data }) => data['isReopened'] === true)) {
+      const link = await ctx.find(sql`select from ratings.rating where county = ${county} and id = ${id} and secret_hash is not null`)
+      if (link !== undefined) await addJob(ctx, 'ratings.tellReopened', { id })
+    }
     const ended = await ctx.query(sql<{ id: string; isOrder: boolean }>`
       select k.id, k.procedure = 'bad-review' as is_order from cases.case k
       where k.id = any(${ids}::uuid[]) and (${isRatable} or (k.procedure = 'bad-review' and k.closed_on >= platform.today() - 1))`)
@@ -73,18 +74,17 @@ const sendLinksJob = (services: Services): Job => ({
   },
 })
 
-/** Tells an applicant who was sent “已办结” that the case goes on. An unused link is dropped, so that the real end sends a new one. */
+/** Tells an applicant who was sent “已办结” that it was a mistake. While the case is open, an unused link is dropped, so that its end sends a new one. */
 const notifyReopenedJob = (services: Services): Job => ({
   name: 'ratings.tellReopened',
   async work(ctx, { id }) {
-    const link = await ctx.find(sql`select from ratings.rating where id = ${id} and secret_hash is not null`)
-    if (link === undefined) return
     const detail = await readCase(ctx, services, String(id))
     const phone = findApplicant(detail)?.phone
-    if (detail.closedOn !== null || !phone) return
-    await ctx.query(sql`delete from ratings.rating where county = ${detail.county} and id = ${id} and level is null`)
+    if (detail.closedOn === null)
+      await ctx.query(sql`delete from ratings.rating where county = ${detail.county} and id = ${id} and level is null`)
+    if (!phone) return
     const end = detail.number.slice(-4)
-    const text = `您的办件（尾号${end}）此前的办结记录有误，已撤销，现继续办理。请凭回执查询。`
+    const text = `您的办件（尾号${end}）此前的办结记录有误，已撤销。请凭回执查询最新进度。`
     await services.outgoing.write(ctx, 'ratings', phone, smsContent('CASE_NEWS', { number: end }, { text }), daySeconds)
   },
 })

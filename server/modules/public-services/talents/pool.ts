@@ -86,8 +86,18 @@ export async function addProvincialAwardee(ctx: Context, services: Services, { c
   })
 }
 
+interface AwardedEntry {
+  id: string
+  version: number
+  until: string | null
+  answers: Answers
+  /** The level before the award; null if the award added the person. */
+  earlierLevel: string | null
+  isAddedByAward: boolean
+}
+
 /**
- * Takes a voided award out of the pool. A person whom only this award added is removed, unless their entry was edited since.
+ * Takes a voided award out of the pool, and the person too if it added them and is their only one.
  * @param awardedOn an award of the same name from before this day stays
  */
 export async function removeAwardee(
@@ -98,19 +108,19 @@ export async function removeAwardee(
   awardedOn: string,
 ): Promise<void> {
   const hasAward = (entry: string) => sql`${programme} = any(string_to_array(${sql.ref(`${entry}.answers`)} ->> 'awards', '；'))`
+  const versions = sql`registers.entry o where (o.county, o.id) = (e.county, e.id)`
   const register = findRegister('talents')
-  const entry = await ctx.find(sql<{ id: string; version: number; until: string | null; answers: Answers; earlierLevel: string | null }>`
-    select id, version, until_on as until, answers,
-      (select o.answers ->> 'level' from registers.entry o where (o.county, o.id) = (e.county, e.id) and ${hasAward('o')} is not true
-        order by o.version desc limit 1) as earlier_level
+  const entry = await ctx.find(sql<AwardedEntry>`
+    select id, version, until_on as until, answers, exists (select from ${versions} and o.version = 0 and ${hasAward('o')}) as is_added_by_award,
+      (select o.answers ->> 'level' from ${versions} and (${hasAward('o')}) is not true order by o.version desc limit 1) as earlier_level
     from registers.entry e
     where latest and not gone and register = 'talents' and organisation_id = ${owner.id} and ${hasAward('e')}
       and split_part(name, '（', 1) = ${person.name.trim()} and answers ->> 'born' = ${person.identityNumber.slice(6, 10)}
-      and not exists (select from registers.entry o where (o.county, o.id) = (e.county, e.id) and ${hasAward('o')} and o.on_day < ${awardedOn})`)
+      and not exists (select from ${versions} and ${hasAward('o')} and o.on_day < ${awardedOn})`)
   if (entry === undefined || register === undefined) return
-  const { id, version, until, answers, earlierLevel } = entry
-  if (version === 0) return removeEntry(ctx, services, owner, register, id)
+  const { id, version, until, answers, earlierLevel, isAddedByAward } = entry
   const awards = String(answers['awards']).split('；')
+  if (isAddedByAward && awards.length === 1) return removeEntry(ctx, services, owner, register, id)
   const restored = {
     ...answers,
     awards: awards.filter((each) => each !== programme).join('；'),

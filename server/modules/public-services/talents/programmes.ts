@@ -1,8 +1,15 @@
 /** A region's own programmes are the register `talent-programmes`. These hooks enforce their application period and places. */
-import { type CaseDetail, type ChoiceProvider, findCasesOfPerson, listEndedEntries, type StepHooks } from '#modules/core/cases'
+import {
+  type CaseDetail,
+  type ChoiceProvider,
+  findCasesOfPerson,
+  listEndedEntries,
+  type StepHooks,
+  readCaseUnrestricted,
+} from '#modules/core/cases'
 import { findPlaces, placeName } from '#modules/directory/agencies'
 import { isActiveIn, type SelectableEntry } from '#modules/directory/registers'
-import { advisoryLock, containsNormalized, type Context, type LocalizedText, sql, validationError } from '#platform'
+import { advisoryLock, containsNormalized, type Context, type LocalizedText, sql, validationError, type Services } from '#platform'
 import type { Answers, Chosen, Person } from '#procedures'
 import { dayOf, formatDay, formatDayWithYear } from '#rules'
 import { assertWorkingAge } from './age.ts'
@@ -57,6 +64,19 @@ const endedWarning: LocalizedText = {
   en: 'This programme has ended. Extend it under Programmes, or reject the application.',
 }
 
+/** The pool knows a person by name and year of birth, so two such awardees of a programme share an entry. */
+async function hasAwardedNamesake(ctx: Context, services: Services, programme: Chosen, person: Person): Promise<boolean> {
+  const keyOf = ({ name, identityNumber }: Person) => `${name.trim()} ${identityNumber.slice(6, 10)}`
+  const namesakes = await ctx.query(sql<{ county: string; id: string }>`
+    select k.county, k.id from cases.case k join cases.concerned c on (c.county, c.case_id) = (k.county, k.id)
+    where k.about_id = ${programme.entryId} and k.state = 'AWARDED' and c.name = ${person.name.trim()}`)
+  for (const key of namesakes) {
+    const { life } = await readCaseUnrestricted(ctx, services, key)
+    if (keyOf(life.answers['person'] as Person) === keyOf(person)) return true
+  }
+  return false
+}
+
 export const programmeHooks: Partial<StepHooks> = {
   warnings: async (ctx, { life }, isApplicant) => (!isApplicant && (await hasEnded(ctx, life.answers)) ? [endedWarning] : []),
   /** @throws DomainError INVALID outside the period, if all places are awarded, or for a person's second application */
@@ -107,6 +127,7 @@ export const programmeHooks: Partial<StepHooks> = {
   async stepsVoided(ctx, services, { life }, [entry]) {
     const { person, programme } = life.answers as Answers & { person: Person; programme: Chosen }
     const [owner] = entry?.step === 'award' ? await findPlaces(ctx, [programme.organisationId]) : []
-    if (owner && entry) await removeAwardee(ctx, services, owner, { person, programme: programme.name }, entry.on)
+    if (owner && entry && !(await hasAwardedNamesake(ctx, services, programme, person)))
+      await removeAwardee(ctx, services, owner, { person, programme: programme.name }, entry.on)
   },
 }

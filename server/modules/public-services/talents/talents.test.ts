@@ -281,7 +281,8 @@ test('a child cannot apply to a programme', async () => {
 
 test('a voided award frees its place, and leaves the pool as it was before', async () => {
   const [first, second] = [await addProgramme('乡土人才', { places: 2 }), await addProgramme('产业带头人', { places: 1 })]
-  await county.take(await applyAndAccept(first, '误甲', 1984), 'award', decision)
+  const firstId = await applyAndAccept(first, '误甲', 1984)
+  await county.take(firstId, 'award', decision)
   const before = await search('误甲')
   for (const name of ['误甲', '误乙']) {
     const id = await applyAndAccept(second, name, name === '误甲' ? 1984 : 1985)
@@ -290,4 +291,19 @@ test('a voided award frees its place, and leaves the pool as it was before', asy
     expect((await voidOwnStep(county, id)).state).toBe('ELIGIBLE')
   }
   expect([await search('误甲'), await search('误乙')]).toEqual([before, []])
+  await voidOwnStep(county, firstId)
+  expect(await search('误甲')).toEqual([])
+})
+
+test('a voided award leaves the pool entry that it shares with an awarded namesake', async () => {
+  const programme = await addProgramme('同名项目')
+  await county.take(await applyAndAccept(programme, '张伟', 1986), 'award', decision)
+  const request = applicationRequest(programme, '张伟', 1986)
+  const digits = '53000019860202001'
+  request.body.answers.person.identityNumber = `${digits}${checkCharacter(digits)}`
+  const { id } = await applicant.call(openMyCase, request)
+  await county.take(id, 'accept')
+  await county.take(id, 'award', decision)
+  await voidOwnStep(county, id)
+  expect(await search('张伟')).toMatchObject([{ awards: '同名项目' }])
 })

@@ -1,10 +1,11 @@
 /** Shows the office's latest reply in full, such as missing documents, a rejection reason or a visit date. */
+import { isEffective } from '#procedures'
 import { formatCaseAnswers, type CaseDetail, formOf, type Guide } from '../../../shared/core/cases/caseAnswers.ts'
 import { useLocalize } from '../../../shared/i18n.ts'
 
 export function LatestReply({ whole, guide }: { whole: CaseDetail; guide: Guide | undefined }) {
   const localize = useLocalize()
-  const last = whole.entries.at(-1)
+  const last = whole.entries.findLast(isEffective)
   if (last === undefined || guide === undefined || last.form === guide.opens) return null
   // WishSummary shows a wish's unit and result.
   if (whole.procedure === 'wish' && last.answers['reason'] === undefined) return null

@@ -164,10 +164,14 @@ const buildAutomaticStep = async (
   answers: await copyFromSelectedCase(ctx, services, defined, step, life.answers),
 })
 
-/** Emits `cases.case.moved`, which triggers the notifications. */
-export function emitCaseMoved(ctx: Context, { county, id, procedure, receivedBy, offices, rows, life }: CaseDetail): void {
+/** Emits `cases.case.moved`, which triggers the notifications. @param isReopened the step that closed the case was voided */
+export function emitCaseMoved(
+  ctx: Context,
+  { county, id, procedure, receivedBy, offices, rows, life }: CaseDetail,
+  isReopened = false,
+): void {
   const from = [...offices.values()].find((office) => office.id === receivedBy)
-  const data = { procedure, step: rows.at(-1)?.step, state: getCaseState(life) }
+  const data = { procedure, step: rows.at(-1)?.step, state: getCaseState(life), ...(isReopened && { isReopened }) }
   ctx.emit({ type: 'cases.case.moved', county, nodeId: receivedBy, path: from?.path ?? '', subjectId: id, data })
 }
 

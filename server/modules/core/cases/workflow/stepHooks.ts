@@ -72,7 +72,7 @@ export interface StepHooks {
   /** Returns why this closed case cannot go on, such as a newer case about the same member. */
   findReopeningObstacle?(ctx: Context, detail: CaseDetail): Promise<LocalizedText | undefined>
   /** Returns why a step cannot be voided, although the procedure's `voiding` allows it. */
-  findVoidingObstacle?(ctx: Context, plan: VoidingPlan): Promise<LocalizedText | undefined>
+  findVoidingObstacle?(ctx: Context, plan: VoidingPlan, services: Services): Promise<LocalizedText | undefined>
   /** Tells the user what `stepsVoided` will change. */
   describeVoiding?(plan: VoidingPlan): LocalizedText[]
   /** Takes back what `moved` did for these entries. Required beside `moved` if a step can be voided. */

@@ -13,6 +13,7 @@ import type { CaseReader } from './parties.ts'
 import { syncVacancies } from './staffing.ts'
 import { findStepHooks, type VoidingPlan } from './stepHooks.ts'
 import { assertNotOwnCase } from './validateStep.ts'
+import { deleteVoidedTurns } from './voidedTurns.ts'
 import { certificateVoidingHook, describeVoiding, findVoidingObstacle, isOwnStep, listVoidedDocuments, planVoiding } from './voidingPlan.ts'
 
 function buildNote(ctx: Context, plan: VoidingPlan, reason: string): EntryRow {
@@ -57,7 +58,8 @@ export async function applyVoiding(ctx: Context, services: Services, plan: Voidi
   for (const write of writes) if (write) await ctx.query(write)
   await syncTurns(ctx, next, note.on, before)
   await syncVacancies(ctx, next, before)
-  emitCaseMoved(ctx, next)
+  await deleteVoidedTurns(ctx, plan)
+  emitCaseMoved(ctx, next, before.closedOn !== null && next.closedOn === null)
   await ctx.hooks.find(certificateVoidingHook)?.apply(ctx, plan)
   await findStepHooks(ctx, defined.code)?.stepsVoided?.(ctx, services, next, voided)
   return next

@@ -1,9 +1,10 @@
 /** Decides whether a step can be voided, and computes the case without it. Nothing here writes. */
 import { holds } from '#contract/roles'
 import { findPlaces } from '#modules/directory/agencies'
-import { type Context, defineSingleHook, DomainError, type LocalizedText, type Services } from '#platform'
+import { type Context, defineSingleHook, DomainError, type LocalizedText, type Services, sql } from '#platform'
 import {
   correctionStep,
+  findCaseSubject,
   findDueMachineStep,
   findVoidingRemedy,
   getCaseState,
@@ -15,6 +16,7 @@ import {
 import { addDays, dayOf, formatDayWithYear, ruleInteger } from '#rules'
 import { type CaseDetail, type EntryRow, resolveOffices, toCaseHistory } from '../caseDetail.ts'
 import { assertOncePerYear, assertOneOpenAtATime } from '../openingChecks.ts'
+import { findCasesOfPerson } from '../otherCases.ts'
 import type { CaseReader } from './parties.ts'
 import { findStepHooks, type VoidingPlan } from './stepHooks.ts'
 
@@ -34,10 +36,20 @@ export function isOwnStep({ caller: { post } }: Context, { defined }: CaseDetail
   )
 }
 
+/** Leaves out a departure that ended the case and was voided, together with the entry that resumed the case. */
+function omitResumedEnds(rows: readonly EntryRow[]): EntryRow[] {
+  const resumes = (n: number) =>
+    n > 1 &&
+    rows[n]?.answers['correctedEntryId'] === rows[n - 1]?.id &&
+    rows[n]?.state === rows[n - 2]?.state &&
+    rows[n - 1]?.nodeId === null
+  return rows.filter((_row, n) => !resumes(n) && !resumes(n + 1))
+}
+
 export async function planVoiding(ctx: Context, before: CaseDetail, entry: EntryRow): Promise<VoidingPlan> {
   const { defined, county } = before
   const at = before.rows.indexOf(entry)
-  const since = before.rows.slice(at).filter(isEffective)
+  const since = omitResumedEnds(before.rows.slice(at).filter(isEffective))
   const isSetOff = (row: EntryRow) =>
     findDueMachineStep(defined, toCaseHistory(defined, before.rows.slice(0, before.rows.indexOf(row)), county), entry.on) === row.step
   const later = since.slice(1).find((row) => !isSetOff(row))
@@ -69,6 +81,25 @@ function describeLaterEntry({ defined, offices }: CaseDetail, { step, side, on }
   }
 }
 
+export const newerCaseObstacle = {
+  zh: '此后已重新申请，请在新的办件中继续办理。',
+  en: 'A new application has followed. Continue with that case.',
+}
+
+/** Checks whether the subject of a refused or withdrawn case has applied for the same again, and that case is open or granted. */
+async function hasReapplied(ctx: Context, { county, id, procedure, defined, life, closedOn }: CaseDetail): Promise<boolean> {
+  const [field] = findCaseSubject(life.answers) ?? []
+  const failed = Object.keys(defined.states).filter((state) => (defined.states[state]?.end ?? 'done') !== 'done')
+  if (field === undefined || !failed.includes(getCaseState(life))) return false
+  const newer = await findCasesOfPerson(
+    ctx,
+    sql`array(select identity_hash from cases.concerned where county = ${county} and case_id = ${id} and field = ${field})`,
+    sql`c.field = ${field} and k.procedure = ${procedure} and k.id <> ${id} and k.opened_on >= ${closedOn} and k.state <> all(${failed}::text[])
+      and k.about_id is not distinct from (select about_id from cases.case where county = ${county} and id = ${id})`,
+  )
+  return newer.length > 0
+}
+
 /** A closed case may have been replaced by a newer one, which must stay the only one. */
 async function findNewerCase(ctx: Context, services: Services, { before, after }: VoidingPlan): Promise<LocalizedText | undefined> {
   const { defined, organisationId, life } = after
@@ -78,9 +109,9 @@ async function findNewerCase(ctx: Context, services: Services, { before, after }
     if (defined.states[getCaseState(before.life)]?.end === 'withdrawn') await assertOncePerYear(ctx, services, after, life.answers)
   } catch (error) {
     if (!(error instanceof DomainError)) throw error
-    return { zh: '此后已重新申请，请在新的办件中继续办理。', en: 'A new application has followed. Continue with that case.' }
+    return newerCaseObstacle
   }
-  return findStepHooks(ctx, defined.code)?.findReopeningObstacle?.(ctx, before)
+  return (await hasReapplied(ctx, before)) ? newerCaseObstacle : findStepHooks(ctx, defined.code)?.findReopeningObstacle?.(ctx, before)
 }
 
 /** Returns why the case cannot go back, whatever the step: its data is erased, it closed too long ago, or later work rests on it. */
@@ -99,7 +130,7 @@ export async function findReturnObstacle(ctx: Context, services: Services, plan:
   const reopens = before.closedOn !== null && after.closedOn === null
   return (
     (await ctx.hooks.find(certificateVoidingHook)?.findObstacle(ctx, plan)) ??
-    (await findStepHooks(ctx, before.procedure)?.findVoidingObstacle?.(ctx, plan)) ??
+    (await findStepHooks(ctx, before.procedure)?.findVoidingObstacle?.(ctx, plan, services)) ??
     (reopens ? await findNewerCase(ctx, services, plan) : undefined)
   )
 }
