@@ -3,8 +3,8 @@ import { say } from './engine/procedure.ts'
 
 export const remedies = {
   serviceStep: say(
-    '回避不能撤销；证照上的文字仍有误的，请再次更正。',
-    'A recusal cannot be voided. If the certificate still has a typo, correct it again.',
+    '回避和发证后的笔误更正不能撤销。证照上的文字仍有误的，请再次更正。',
+    'A recusal, or a correction of an issued certificate, cannot be voided. If it still has a typo, correct it again.',
   ),
   imported: say('历史办件来自导入的表格，请撤销该次导入后重新导入。', 'This case was imported. Undo the import, and import it again.'),
   ledger: say(

@@ -244,6 +244,24 @@ test('an applicant who was sent “已办结” is told that the case goes on, a
     ])
 })
 
+test('voiding a step of an overdue case keeps its deadline and its escalation', async () => {
+  goTo('2026-03-04')
+  const accepted = await apply(allowance, { applicant: person('迟老根'), account: '6230000000001234', delivery: 'ELECTRONIC' })
+  await desks.window.take(accepted, 'accept')
+  const examined = await examinedAllowance()
+  for (const day of ['2026-03-25', '2026-03-26']) {
+    goTo(day)
+    await runJobToEnd(testApp.app, 'cases.keepTime')
+  }
+  const [{ clocks }, { waitsFor }] = [await readOwn(accepted), await readOwn(examined)]
+  expect(waitsFor[0]?.name.zh.split('、')).toHaveLength(3)
+  expect((await previewOwnStep(desks.window, accepted)).effects[1]?.zh).toContain('随即记为“逾期未告知，视为受理”')
+  expect(await voidOwnStep(desks.window, accepted)).toMatchObject({ state: 'ACCEPTED', clocks })
+  await desks.civilHead.take(examined, 'refuse', { reason: '年龄不符' })
+  await voidOwnStep(desks.civilHead, examined)
+  expect((await readOwn(examined)).waitsFor).toEqual(waitsFor)
+})
+
 test('the data centre counts a case as closed only on the day of the decision that stands', async () => {
   const admin = desks.chief.person
   const closedInApril = async () =>

@@ -95,4 +95,7 @@ test('a voided death does not prevent voiding an earlier step, and the admission
   await settleAdmissions(testApp.app)
   const { items } = await actors.admin.call(listAdmissions, { params: { organisationId: to.id }, query: {} })
   expect(items).toMatchObject([{ memberId, next: { number: stepNumber.place } }])
+  await voidOwnStep(atCommittee(), items[0]?.id ?? '')
+  const moved = await actors.admin.call(listAdmissions, { params: { organisationId: to.id }, query: {} })
+  expect(moved.items).toMatchObject([{ next: { number: stepNumber.report } }])
 })

@@ -1,19 +1,19 @@
 /** Voids a step. Its entry stays in place under a name that no rule knows and without a side, so that readers of a case need no filter. */
 import { randomUUID } from 'node:crypto'
 import { type Context, DomainError, domainError, type LocalizedText, type Services, sql } from '#platform'
-import { getCaseState, isOffice, parseVoidedName, toVoidedName, voidingStep } from '#procedures'
+import { findDueMachineStep, getCaseState, isOffice, parseVoidedName, toVoidedName, voidingStep } from '#procedures'
 import { dayOf } from '#rules'
 import { type CaseDetail, type EntryRow, toCaseHistory } from '../caseDetail.ts'
 import { deleteConcernedSql, insertEntriesSql, putConcernedSql, updateCaseSql } from '../storage/caseRows.ts'
 import { unpackCase } from '../storage/packed.ts'
-import { emitCaseMoved } from './applyStep.ts'
+import { applyStep, emitCaseMoved } from './applyStep.ts'
 import { syncTurns } from './assignments.ts'
 import { findBarredIds, isDecision } from './barred.ts'
 import type { CaseReader } from './parties.ts'
 import { syncVacancies } from './staffing.ts'
 import { findStepHooks, type VoidingPlan } from './stepHooks.ts'
 import { assertNotOwnCase } from './validateStep.ts'
-import { deleteVoidedTurns } from './voidedTurns.ts'
+import { deleteVoidedTurns, restoreEscalations } from './voidedTurns.ts'
 import { certificateVoidingHook, describeVoiding, findVoidingObstacle, isOwnStep, listVoidedDocuments, planVoiding } from './voidingPlan.ts'
 
 function buildNote(ctx: Context, plan: VoidingPlan, reason: string): EntryRow {
@@ -58,11 +58,13 @@ export async function applyVoiding(ctx: Context, services: Services, plan: Voidi
   for (const write of writes) if (write) await ctx.query(write)
   await syncTurns(ctx, next, note.on, before)
   await syncVacancies(ctx, next, before)
+  await restoreEscalations(ctx, plan)
   await deleteVoidedTurns(ctx, plan)
   emitCaseMoved(ctx, next, before.closedOn !== null && next.closedOn === null)
   await ctx.hooks.find(certificateVoidingHook)?.apply(ctx, plan)
   await findStepHooks(ctx, defined.code)?.stepsVoided?.(ctx, services, next, voided)
-  return next
+  // Otherwise a late voiding would give the office a choice, or a time limit, that it had lost.
+  return findDueMachineStep(defined, next.life, note.on) === undefined ? next : applyStep(ctx, services, next, null)
 }
 
 /** @throws DomainError NOT_FOUND */

@@ -39,17 +39,17 @@ export function isOwnStep({ caller: { post } }: Context, { defined }: CaseDetail
 /** Leaves out a departure that ended the case and was voided, together with the entry that resumed the case. */
 function omitResumedEnds(rows: readonly EntryRow[]): EntryRow[] {
   const resumes = (n: number) =>
-    n > 1 &&
-    rows[n]?.answers['correctedEntryId'] === rows[n - 1]?.id &&
-    rows[n]?.state === rows[n - 2]?.state &&
-    rows[n - 1]?.nodeId === null
+    n > 1 && rows[n]?.step === correctionStep && rows[n]?.state === rows[n - 2]?.state && rows[n - 1]?.nodeId === null
   return rows.filter((_row, n) => !resumes(n) && !resumes(n + 1))
 }
 
 export async function planVoiding(ctx: Context, before: CaseDetail, entry: EntryRow): Promise<VoidingPlan> {
   const { defined, county } = before
   const at = before.rows.indexOf(entry)
-  const since = omitResumedEnds(before.rows.slice(at).filter(isEffective))
+  // An automatic note, such as that the case came with a transferred member, does not rest on the step.
+  const isNote = ({ step, nodeId }: EntryRow) =>
+    nodeId === null && defined.steps[step]?.to === 'same' && defined.steps[step].by === 'machine'
+  const since = omitResumedEnds(before.rows.slice(at).filter((row) => isEffective(row) && !isNote(row)))
   const isSetOff = (row: EntryRow) =>
     findDueMachineStep(defined, toCaseHistory(defined, before.rows.slice(0, before.rows.indexOf(row)), county), entry.on) === row.step
   const later = since.slice(1).find((row) => !isSetOff(row))
@@ -148,11 +148,20 @@ export const listVoidedDocuments = ({ before: { defined, rows }, voided }: Voidi
 export function describeVoiding(ctx: Context, plan: VoidingPlan): LocalizedText[] {
   const { defined, life } = plan.after
   const [step, state] = [defined.steps[plan.entry.step]?.words, defined.states[getCaseState(life)]?.words]
+  const timeout = defined.steps[findDueMachineStep(defined, life, dayOf(ctx.now)) ?? '']?.words
   return [
     {
       zh: `撤销${formatDayWithYear(plan.entry.on).zh}的“${step?.zh}”，办件状态为“${state?.zh}”，办理期限不重新计算。`,
       en: `“${step?.en}” of ${formatDayWithYear(plan.entry.on).en} is voided. The case is “${state?.en}”, and its time limits do not start again.`,
     },
+    ...(timeout === undefined
+      ? []
+      : [
+          {
+            zh: `该环节的期限已过，撤销后随即记为“${timeout.zh}”。`,
+            en: `That stage’s time limit has passed, so “${timeout.en}” follows at once.`,
+          },
+        ]),
     ...listVoidedDocuments(plan).map(({ zh, en }) => ({
       zh: `《${zh}》作废，已发出的请收回。`,
       en: `“${en}” is void. Take back any copy that was handed out.`,
