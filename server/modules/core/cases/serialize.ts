@@ -27,6 +27,7 @@ import {
   voidingStep,
 } from '#procedures'
 import { changesBetween, formatDay, dayOf, maskIdentity, maskPhone } from '#rules'
+import { findIssuedDocument, hasCertificate } from './issuedDocuments.ts'
 import { caseKindSql } from './measures.ts'
 import { findCasesOfPerson } from './otherCases.ts'
 import { findMemberOnSide, type CaseReader } from './workflow/parties.ts'
@@ -264,7 +265,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
     personal:
       detail.key === undefined ? 'erased' : reader.keeps === true && state?.end !== undefined && erasableOn === undefined ? 'here' : 'kept',
     ...(erasableOn !== undefined && { erasableOn }),
-    certified: rows.some((row) => defined.states[row.state]?.certificate !== undefined),
+    certified: hasCertificate(detail),
     alike,
     ...(warnings && { warnings }),
     ...(kindOf(defined.code) === 'life' && { parts: await listBundleParts(ctx, detail) }),
@@ -299,7 +300,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
         words: markIfCorrected(detail, row.id, step?.words ?? defined.opens.words ?? openingLabel),
         answers: entryAnswers[i] ?? {},
         form: step === undefined ? defined.opens.form : (step.form ?? null),
-        paper: (row.state === rows[i - 1]?.state ? step?.paper : defined.states[row.state]?.paper) ?? null,
+        paper: findIssuedDocument(detail, i) ?? null,
       }
     }),
     ...(ownEntry && { ownEntryId: ownEntry.id }),

@@ -1,16 +1,13 @@
 /** Voids a certificate with the step that gave it. If the case is granted later, it gets a new edition. */
-import { certificateVoidingHook, type VoidingPlan } from '#modules/core/cases'
+import { certificateVoidingHook, hasCertificate, type VoidingPlan } from '#modules/core/cases'
 import { sql } from '#platform'
 import { getCaseState } from '#procedures'
 import { dayOf } from '#rules'
 import { isRefusedOrWithdrawn } from './certificate.ts'
 
-const hasCertificate = ({ defined, rows }: VoidingPlan['after']): boolean =>
-  rows.some(({ state }) => defined.states[state]?.certificate !== undefined)
-
 /** The end of a case has revoked its certificate. A verifier may have seen that, so the holder needs a new edition. */
-const undoesRevocation = ({ before, after }: VoidingPlan): boolean =>
-  hasCertificate(after) && isRefusedOrWithdrawn(before.defined.states[getCaseState(before.life)]?.end) && after.closedOn === null
+const undoesRevocation = ({ before, after, reopens }: VoidingPlan): boolean =>
+  hasCertificate(after) && isRefusedOrWithdrawn(before.defined.states[getCaseState(before.life)]?.end) && reopens
 
 const undoesGrant = ({ before, after }: VoidingPlan): boolean => hasCertificate(before) && !hasCertificate(after)
 

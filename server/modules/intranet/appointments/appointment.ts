@@ -330,11 +330,10 @@ export const appointmentHooks: Partial<StepHooks> = {
       apart: await listConflictedAccounts(ctx, office, [cadreId]),
     }
   },
-  async findVoidingObstacle(ctx, { before }, services) {
-    if (before.closedOn === null) return undefined
-    const office = await getCaseOffice(ctx, before)
+  async findReopeningObstacle(ctx, detail, services) {
+    const office = await getCaseOffice(ctx, detail)
     await lockPositions(ctx, office)
-    return (await hasOpenAppointment(ctx, services, office, before.life.answers)) ? newerCaseObstacle : undefined
+    return (await hasOpenAppointment(ctx, services, office, detail.life.answers)) ? newerCaseObstacle : undefined
   },
   async moved(ctx, services, detail, added) {
     const step = added[0]?.step ?? ''

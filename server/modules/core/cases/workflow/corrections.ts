@@ -123,7 +123,8 @@ export async function findSourceCase(
   const reopens = defined.states[state]?.end === undefined
   return {
     obstacle:
-      (await hooks?.findCorrectionObstacle?.(ctx, detail, on)) ?? (reopens ? await hooks?.findReopeningObstacle?.(ctx, detail) : undefined),
+      (await hooks?.findCorrectionObstacle?.(ctx, detail, on)) ??
+      (reopens ? await hooks?.findReopeningObstacle?.(ctx, detail, services) : undefined),
     effect:
       on === undefined
         ? { zh: `${zh}改为“${now?.zh}”，该环节所发文书作废。`, en: `${en} becomes “${now?.en}”, and that step’s document is void.` }
@@ -164,7 +165,7 @@ async function resumeCase(ctx: Context, { record, before, after }: Consequence, 
   if ((await ctx.find(sql`select from cases.case k where ${isThisCase}`)) === undefined) return
   const detail = await readCaseDetail(ctx, services, isThisCase, true)
   if (detail.rows.at(-1)?.id !== after['entryId']) return
-  if ((await findStepHooks(ctx, detail.procedure)?.findReopeningObstacle?.(ctx, detail)) !== undefined) return
+  if ((await findStepHooks(ctx, detail.procedure)?.findReopeningObstacle?.(ctx, detail, services)) !== undefined) return
   const label = { zh: '党员变动已撤销，恢复办理', en: 'Resumed: the member’s change was voided' }
   await appendCorrection(ctx, services, detail, { correctedEntryId: String(after['entryId']), state: String(before['state']), label })
 }

@@ -27,6 +27,8 @@ export interface VoidingPlan {
   voided: readonly EntryRow[]
   /** The first entry since that stays valid. It prevents the voiding. */
   later: EntryRow | undefined
+  /** The voided step had closed the case. */
+  reopens: boolean
 }
 
 export interface StepHooks {
@@ -70,9 +72,9 @@ export interface StepHooks {
   /** Runs when the ledger entry that this case made for a member is voided. */
   voided?(ctx: Context, detail: CaseDetail, memberId: string): Promise<unknown>
   /** Returns why this closed case cannot go on, such as a newer case about the same member. */
-  findReopeningObstacle?(ctx: Context, detail: CaseDetail): Promise<LocalizedText | undefined>
+  findReopeningObstacle?(ctx: Context, detail: CaseDetail, services: Services): Promise<LocalizedText | undefined>
   /** Returns why a step cannot be voided, although the procedure's `voiding` allows it. */
-  findVoidingObstacle?(ctx: Context, plan: VoidingPlan, services: Services): Promise<LocalizedText | undefined>
+  findVoidingObstacle?(ctx: Context, plan: VoidingPlan): Promise<LocalizedText | undefined>
   /** Tells the user what `stepsVoided` will change. */
   describeVoiding?(plan: VoidingPlan): LocalizedText[]
   /** Takes back what `moved` did for these entries. Required beside `moved` if a step can be voided. */

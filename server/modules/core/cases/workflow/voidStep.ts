@@ -60,7 +60,7 @@ export async function applyVoiding(ctx: Context, services: Services, plan: Voidi
   await syncVacancies(ctx, next, before)
   await restoreEscalations(ctx, plan)
   await deleteVoidedTurns(ctx, plan)
-  emitCaseMoved(ctx, next, before.closedOn !== null && next.closedOn === null)
+  emitCaseMoved(ctx, next, plan.reopens)
   await ctx.hooks.find(certificateVoidingHook)?.apply(ctx, plan)
   await findStepHooks(ctx, defined.code)?.stepsVoided?.(ctx, services, next, voided)
   // Otherwise a late voiding would give the office a choice, or a time limit, that it had lost.

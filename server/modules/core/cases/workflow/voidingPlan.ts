@@ -15,6 +15,7 @@ import {
 } from '#procedures'
 import { addDays, dayOf, formatDayWithYear, ruleInteger } from '#rules'
 import { type CaseDetail, type EntryRow, resolveOffices, toCaseHistory } from '../caseDetail.ts'
+import { findIssuedDocument } from '../issuedDocuments.ts'
 import { assertOncePerYear, assertOneOpenAtATime } from '../openingChecks.ts'
 import { findCasesOfPerson } from '../otherCases.ts'
 import type { CaseReader } from './parties.ts'
@@ -57,14 +58,13 @@ export async function planVoiding(ctx: Context, before: CaseDetail, entry: Entry
   const state = before.rows[at - 1]?.state ?? defined.opens.state
   const rows = before.rows.map((row, n): EntryRow => {
     if (n < at) return row
-    return voided.includes(row)
-      ? { ...row, state, side: '', step: toVoidedName(row.step), answers: {}, voidedAnswers: row.answers }
-      : { ...row, state }
+    const reset = { ...row, state, side: '' }
+    return voided.includes(row) ? { ...reset, step: toVoidedName(row.step), answers: {}, voidedAnswers: row.answers } : reset
   })
   const life = toCaseHistory(defined, rows, county)
   const closedOn = defined.states[state]?.end === undefined ? null : before.closedOn
   const after = { ...before, rows, life, closedOn, offices: await resolveOffices(ctx, defined, before, life.answers) }
-  return { before, after, entry, voided, later }
+  return { before, after, entry, voided, later, reopens: before.closedOn !== null && closedOn === null }
 }
 
 function describeLaterEntry({ defined, offices }: CaseDetail, { step, side, on }: EntryRow): LocalizedText {
@@ -111,12 +111,14 @@ async function findNewerCase(ctx: Context, services: Services, { before, after }
     if (!(error instanceof DomainError)) throw error
     return newerCaseObstacle
   }
-  return (await hasReapplied(ctx, before)) ? newerCaseObstacle : findStepHooks(ctx, defined.code)?.findReopeningObstacle?.(ctx, before)
+  return (await hasReapplied(ctx, before))
+    ? newerCaseObstacle
+    : findStepHooks(ctx, defined.code)?.findReopeningObstacle?.(ctx, before, services)
 }
 
 /** Returns why the case cannot go back, whatever the step: its data is erased, it closed too long ago, or later work rests on it. */
 export async function findReturnObstacle(ctx: Context, services: Services, plan: VoidingPlan): Promise<LocalizedText | undefined> {
-  const { before, after, later } = plan
+  const { before, later, reopens } = plan
   if (before.key === undefined)
     return { zh: '个人信息已删除，不能恢复办理，请重新申请。', en: 'The personal data is erased, so the case cannot go on. Apply again.' }
   if (later !== undefined) return describeLaterEntry(before, later)
@@ -127,10 +129,9 @@ export async function findReturnObstacle(ctx: Context, services: Services, plan:
       zh: `办结已超过${days}天，不能撤销。请重新申请；已发证照的，由发证单位撤销证照。`,
       en: `The case closed more than ${days} days ago. Apply again; the issuing office can revoke a certificate.`,
     }
-  const reopens = before.closedOn !== null && after.closedOn === null
   return (
     (await ctx.hooks.find(certificateVoidingHook)?.findObstacle(ctx, plan)) ??
-    (await findStepHooks(ctx, before.procedure)?.findVoidingObstacle?.(ctx, plan, services)) ??
+    (await findStepHooks(ctx, before.procedure)?.findVoidingObstacle?.(ctx, plan)) ??
     (reopens ? await findNewerCase(ctx, services, plan) : undefined)
   )
 }
@@ -140,10 +141,8 @@ export const findVoidingObstacle = async (ctx: Context, services: Services, plan
   findVoidingRemedy(plan.before.defined, plan.entry.step) ?? findReturnObstacle(ctx, services, plan)
 
 /** Lists the titles of the documents that the voided entries issued. */
-export const listVoidedDocuments = ({ before: { defined, rows }, voided }: VoidingPlan): LocalizedText[] =>
-  voided.flatMap(
-    (row) => (row.state === rows[rows.indexOf(row) - 1]?.state ? defined.steps[row.step]?.paper : defined.states[row.state]?.paper) ?? [],
-  )
+export const listVoidedDocuments = ({ before, voided }: VoidingPlan): LocalizedText[] =>
+  voided.flatMap((row) => findIssuedDocument(before, before.rows.indexOf(row)) ?? [])
 
 export function describeVoiding(ctx: Context, plan: VoidingPlan): LocalizedText[] {
   const { defined, life } = plan.after
