@@ -10,6 +10,7 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { catchUp, setClock } from '#platform'
 import { nextWorkingDay } from '#procedures'
 import { addDays, dayOf } from '#rules'
+import { voidOwnStep } from '../../../test/drivers/corrections.ts'
 import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices, readLatestDocument } from '../../../test/fixtures/offices.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { smallTree } from '../../../test/harness/tree.ts'
@@ -317,6 +318,13 @@ test("a project ranks resources by kind, time and distance, and collects residen
   const [near, , far] = found.map(({ entryId, name, organisationId }) => ({ resource: { entryId, name, organisationId } }))
   await community.take(caseId, 'ask', near)
   await estate.take(caseId, 'decline', { reason: '电工病了' })
+  const mistakenId = await community.open('project', { what: '水管漏水', kind: 'REPAIR', day: inDays(9), time: 'WEEKEND' })
+  await community.take(mistakenId, 'ask', near)
+  await estate.take(mistakenId, 'decline', { reason: '不是本单位的事' })
+  for (const desk of [estate, community]) await voidOwnStep(desk, mistakenId)
+  const lost = await estate.person.refusal(contract.getCase, { params: { organisationId: estate.organisationId, caseId: mistakenId } })
+  expect(lost.code, 'a unit that was asked by mistake loses the project, although it had answered').toBe('NOT_FOUND')
+  await community.take(mistakenId, 'drop', { reason: '已修好' })
   await community.take(caseId, 'ask', far)
   expect(await housing.waiting()).toEqual(['共建项目：待认领'])
   await housing.take(caseId, 'claim', { plan: '换声控灯', dueOn: inDays(9), budget: 90_000 })

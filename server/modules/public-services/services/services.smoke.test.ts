@@ -17,6 +17,7 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setClock, sql } from '#platform'
 import { addDays, calendarChanges, checkCharacter, dayOf } from '#rules'
 import { withApproval } from '../../../test/drivers/approvals.ts'
+import { voidOwnStep } from '../../../test/drivers/corrections.ts'
 import { type Desk, deskAt, seedOffices, readLastStepDocument } from '../../../test/fixtures/offices.ts'
 import { runQueuedJobs, runJobToEnd } from '../../../test/harness/passTime.ts'
 import { readPdf } from '../../../test/readers/pdf.ts'
@@ -282,6 +283,22 @@ test('a department system that missed the webhook can list, read and decide the 
   const deputys = await register(await deskAt(testApp, '分管局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'))
   await testApp.stranger.call(partners.moveGivenCase, { ...granted, secret: deputys.secret })
   expect(await getOwnCase(caseId)).toMatchObject({ end: 'done', entries: { length: 4 } })
+})
+
+test('a department system that repeats a step after it was voided does not take it again', async () => {
+  const { keys } = await desks.civilHead.person.call(partners.putPartner, {
+    params: { agencyId: desks.civil.organisationId, partnerId: randomUUID() },
+    body: { name: '审批系统', kind: 'DEPARTMENT', webhook: unreachableOrigin },
+  })
+  const { id: caseId } = await apply(allowance, allowanceAnswers())
+  await desks.window.take(caseId, 'accept')
+  const body = { step: 'examine', answers: { fits: true }, official: 'M017', seen: 2 }
+  const request = { params: { caseId, entryId: randomUUID() }, secret: keys?.key ?? '', body }
+  await testApp.stranger.call(partners.moveGivenCase, request)
+  await voidOwnStep(desks.civil, caseId)
+  await testApp.stranger.call(partners.moveGivenCase, request)
+  expect((await getOwnCase(caseId)).state).toBe('ACCEPTED')
+  await decide(caseId, desks.civil, desks.civilHead, { amount: 5000 })
 })
 
 test('a service complaint lets the bureau read the case, is hidden from the handling office, and is reviewed by the prefecture', async () => {
