@@ -136,7 +136,7 @@ test('after the secretary transfers out, the successor receives the post in thre
   expect(await a11yViolations(town)).toEqual([])
   await saveScreenshot(town, 'console-transfer')
   await record(town).getByRole('button', { name: '转接', exact: true }).click()
-  await record(town).locator('.quiet', { hasText: '普角村第一党支部' }).waitFor()
+  await record(town).locator('p.quiet', { hasText: '普角村第一党支部' }).waitFor()
 
   await town.goto(`${site.url}/console/o/${branch}`)
   await town.getByText('书记空缺').waitFor()
