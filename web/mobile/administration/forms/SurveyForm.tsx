@@ -8,7 +8,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { getSyncState } from '../../../shared/offline/syncState.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Loading } from '../../../shared/states.tsx'
-import { ShortForm } from '../../membership/admission/ShortForm.tsx'
+import { ShortForm } from '../../core/cases/ShortForm.tsx'
 import { submitSurvey, useQueuedSurveys } from './anonymousQueue.ts'
 import { useAnsweredSurveys } from './localReplies.ts'
 

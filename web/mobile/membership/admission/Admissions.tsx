@@ -14,7 +14,7 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { LinkList } from '../../ui/LinkList.tsx'
-import { ShortForm } from './ShortForm.tsx'
+import { ShortForm } from '../../core/cases/ShortForm.tsx'
 
 const mobileComponents: Face = { Form: ShortForm, Link }
 

@@ -2,8 +2,8 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { getAdmission, listAdmissions } from '#contract/membership/admission'
 import type { ReturnsOf } from '#contract/operation'
-import type { Answers, CompiledCondition, Field, Form } from '#procedures'
-import type { Problem } from '../../client.ts'
+import type { CompiledCondition, Field } from '#procedures'
+import type { FormProps } from '../../core/cases/formProps.ts'
 import { formatDate, today } from '../../dates.ts'
 import { addTranslations, currentLanguage, translate, type TranslationKey } from '../../i18n.ts'
 import en from './i18n/admission.en.json'
@@ -15,20 +15,6 @@ addTranslations({ admission: zh }, { admission: en })
 export type Admission = ReturnsOf<typeof getAdmission>
 export type Board = ReturnsOf<typeof listAdmissions>
 export type Row = Board['items'][number]
-
-export interface FormProps {
-  form: Form<CompiledCondition>
-  /** By which what is typed is found again. */
-  name: string
-  act: string
-  before: Answers
-  busy: boolean
-  problem: Problem | null
-  onSend: (answers: Answers, clear: () => void) => void
-  onClose?: () => void
-  /** The organisation whose members can be selected. */
-  organisationId?: string
-}
 
 /** What phone and console each do in their own way. */
 export interface Face {

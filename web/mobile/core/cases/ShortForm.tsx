@@ -1,7 +1,7 @@
 /** A single-page form for a few fields. The draft is stored on the device until it is submitted. */
 import { useRef, useState } from 'react'
 import { validateAnswer, type Answers, getVisibleFields, pickVisibleAnswers } from '#procedures'
-import type { FormProps } from '../../../shared/membership/admission/translations.ts'
+import type { FormProps } from '../../../shared/core/cases/formProps.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { optionsInOrder } from '../../../shared/options.ts'
 import { loadDraft, saveDraft } from '../../../shared/offline/drafts.ts'
@@ -57,7 +57,7 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
           return (
             <ProcedureField
               key={key}
-              code="admission"
+              code=""
               name={key}
               field={field}
               value={answers[key]}
