@@ -18,7 +18,7 @@ import {
 import { agenciesAbove, findPlaces, type Office } from '#modules/directory/agencies'
 import { listAlternateApprovers } from '#modules/directory/organisations'
 import type { CaseDetail } from '../caseDetail.ts'
-import { excludedAccountIds, fileSubjectId, findMemberOnSide } from './parties.ts'
+import { excludedAccountIds, fileSubjectId } from './parties.ts'
 
 /** Returns the ids of all members named in any entry, including answers that were later replaced. */
 const allNamedMemberIds = ({ rows }: Pick<CaseDetail, 'rows'>): string[] =>
@@ -61,8 +61,10 @@ export const recusedAccountIds = ({ defined, rows }: Pick<CaseDetail, 'defined' 
 /** Returns the ids of people barred from all of these steps, by a conflict of interest, a recusal, or an earlier step in `notWhoDid`. */
 export function listBarredIds(detail: Pick<CaseDetail, 'defined' | 'rows' | 'applicantId'>, steps: readonly string[]): string[] {
   const { defined, rows } = detail
+  // A named member who may not take the judging step could only reject the case, so it must not wait for them.
+  const isJudged = steps.some((step) => defined.steps[step]?.judges === true)
   const [first = [], ...others] = steps.map((step) => [
-    ...interestedPartyIds(detail, isDecision(defined, step)),
+    ...interestedPartyIds(detail, isJudged || isDecision(defined, step)),
     ...recusedAccountIds(detail),
     ...rows.flatMap((row) =>
       row.accountId !== null && defined.steps[step]?.notWhoDid?.includes(row.step) === true ? [row.accountId] : [],
@@ -71,15 +73,9 @@ export function listBarredIds(detail: Pick<CaseDetail, 'defined' | 'rows' | 'app
   return [...new Set(first)].filter((id) => others.every((each) => each.includes(id)))
 }
 
-/** Lists the member whom the case is about, if one of these steps judges it. They could only reject it, so it must not wait for them. */
-function listJudgedMemberIds(detail: CaseDetail, steps: readonly string[]): string[] {
-  const member = findMemberOnSide(detail, 'member')
-  return member !== undefined && steps.some((step) => detail.defined.steps[step]?.judges === true) ? [member.memberId] : []
-}
-
-/** Like `listBarredIds`, with the judged member, and the people who have taken one of these joint steps for another side. */
+/** Like `listBarredIds`, with the people who have taken one of these joint steps for another side. */
 export const listBarredOnSide = (detail: CaseDetail, side: string, steps: readonly string[]): string[] => [
-  ...new Set([...listBarredIds(detail, steps), ...listJudgedMemberIds(detail, steps)]),
+  ...listBarredIds(detail, steps),
   ...listJointStepActors(detail.defined, detail.life, side, steps),
 ]
 
