@@ -593,3 +593,41 @@ test('December’s payment that is rebooked in January counts once in that year,
   await collectDues(secretary, branch, ids.slice(4), inDecember)
   expect(await publishDues(secretary, branch, 2026)).toMatchObject({ kinds: { DUES: 4000 }, edition: 3 })
 })
+
+// These tests move the clock forward, so they come last.
+describe('months later', () => {
+  /** Sets the clock to noon on that day and signs the officers in again. */
+  async function setDay(office: BranchOffice, day: string): Promise<BranchOffice> {
+    setClock(new Date(`${day}T12:00:00+08:00`))
+    admin = await admin.elsewhere(testApp.app)
+    return { ...office, admin, secretary: await office.secretary.elsewhere(testApp.app) }
+  }
+
+  test('a member whose death is voided gets the whole time for their statement in a disposition again', async () => {
+    const office = await addBranch()
+    const { member, memberId } = await addMember(office, '待申辩')
+    const request = branchCaseRequest(office.branch, 'disposition', { member, grounds: '长期不参加学习', measure: 'MEND' })
+    const { id } = await office.secretary.call(openCase, request)
+    await recordDeath(office, member, today)
+    await settleMemberChanges(testApp)
+    expect((await readCase(office, id)).state).toBe('DROPPED')
+    const later = await setDay(office, '2027-03-10')
+    await correctChange(later, memberId, 'DIED')
+    await settleMemberChanges(testApp)
+    await runJobToEnd(testApp.app, 'cases.keepTime')
+    expect(await readCase(later, id)).toMatchObject({ state: 'HEARING', waitsFor: [{ late: false }] })
+  })
+
+  test('a receipt whose day was corrected can still be voided, and its letter then expires', async () => {
+    const office = await setDay(await addBranch(), '2027-03-15')
+    const { member, memberId, identityNumber } = await addMember(office, '迟发现')
+    const actors = { branch: { who: office.secretary, at: office.branch }, sender: { who: admin, at: office.committee } }
+    const caseId = await transfers.transferOutOfProvince(member, actors, '2027-03-15')
+    const later = await setDay(office, '2027-07-10')
+    await correctChange(later, memberId, 'MOVED_OUT', { on: '2027-03-17' })
+    await correctChange(later, memberId, 'MOVED_OUT', { identityNumber })
+    await settleMemberChanges(testApp)
+    await runJobToEnd(testApp.app, 'transfers.look')
+    expect([await listRoster(later, '2027-07-10'), (await readCase(later, caseId)).state]).toEqual([['迟发现'], 'EXPIRED'])
+  })
+})
