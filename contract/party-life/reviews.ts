@@ -284,9 +284,16 @@ export const amendReview = operation({
   summary: { zh: '更正已结束的评议（原内容保留，本人可见）', en: 'Amend a closed review; the member sees the old and new values' },
   access: { may: 'assess:member', within: 'organisationId', notSameAs: themselves, afterEnd: true, expect: reviewReaders },
   params: z.strictObject({ organisationId: Id, year: Year, amendmentId: Id }),
-  body: z.strictObject({ memberId: Id, field: z.enum(amendedFields), new: line(4000), reason: line(200) }),
+  body: z.strictObject({
+    memberId: Id,
+    field: z.enum(amendedFields),
+    new: line(4000),
+    reason: line(200),
+    /** Why one more 优秀 may exceed the limit. An empty text is refused in that case; if it is omitted, a general reason is stored. */
+    overReason: text(500).optional(),
+  }),
   returns: Review,
-  fails: ['NOT_FOUND', 'WRONG_STATE', 'ID_TAKEN', 'NOT_ON_ROSTER'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'ID_TAKEN', 'NOT_ON_ROSTER', 'TOO_MANY_EXCELLENT'],
 })
 
 export const openPapers = operation({

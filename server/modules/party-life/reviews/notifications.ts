@@ -32,6 +32,11 @@ const messages = {
     body: { zh: '仅本人和支部书记可查看。', en: 'Only you and the secretary can open it.' },
     href: (year: string) => `/reviews/letter/${year}`,
   },
+  amended: {
+    title: { zh: '您的民主评议反馈意见书已更正', en: 'Your feedback letter was corrected' },
+    body: { zh: '可查看更正内容和原因，已打印的请重新打印。', en: 'It shows the change and its reason. Replace any printed copy.' },
+    href: (year: string) => `/reviews/letter/${year}`,
+  },
 } as const
 
 /**

@@ -8,6 +8,7 @@ import {
   DomainError,
   type Contributors,
   listPostHolders,
+  type LocalizedText,
   insert,
   type Node,
   type Secrets,
@@ -86,6 +87,13 @@ export async function writeOpinion(
   ctx.happened('reviews.opinion.written', branch, memberId, { data: { year } })
 }
 
+const tooManyExcellentError = ({ zh, en }: LocalizedText): DomainError =>
+  new DomainError('TOO_MANY_EXCELLENT', {
+    status: 400,
+    sentence: { zh: `${zh}请减少“优秀”人数或填写超出原因。`, en: `${en} Reduce the number or enter a reason.` },
+    fields: [{ path: 'body.overReason', message: '超过三分之一，请写明原因 / more than a third: say why' }],
+  })
+
 /**
  * Closes the review and notifies the members that their letters are ready.
  * @throws DomainError REVIEW_INCOMPLETE, TOO_MANY_EXCELLENT, STALE_VERSION
@@ -111,16 +119,7 @@ export async function completeReview(
     })
   }
   const quota = quotaOf(review, people)
-  if (!quota.met && overReason.trim() === '') {
-    throw new DomainError('TOO_MANY_EXCELLENT', {
-      status: 400,
-      sentence: {
-        zh: `${quota.sentence.zh}请减少“优秀”人数或填写超出原因。`,
-        en: `${quota.sentence.en} Reduce the number or enter a reason.`,
-      },
-      fields: [{ path: 'body.overReason', message: '超过三分之一，请写明原因 / more than a third: say why' }],
-    })
-  }
+  if (!quota.met && overReason.trim() === '') throw tooManyExcellentError(quota.sentence)
   await ctx.query(sql`
     update reviews.review set state = 'CLOSED', closed_on = ${dayOf(ctx.now)}, closed_by_name = ${ctx.account.name},
       over_reason = ${quota.met ? '' : overReason}, rule_version = ${quota.ruleVersion}, version = version + 1 where ${ofReview(review)}`)
@@ -133,9 +132,25 @@ export async function completeReview(
   ctx.happened('reviews.review.closed', branch, branch.id, { data: { year } })
 }
 
+/** For a caller of an earlier release, which sends no `overReason`. The amendment's own reason is private to the member. */
+const defaultOverReason = '评议结束后更正等次'
+
 /**
- * Amends a closed review and keeps the old value visible. Idempotent.
- * @throws DomainError ID_TAKEN, WRONG_STATE
+ * Returns why the review has more 优秀 than the limit allows, or an empty text if it has not.
+ * @param addsExcellent the amendment has raised their number
+ * @throws DomainError TOO_MANY_EXCELLENT
+ */
+async function getOverReason(ctx: Context, review: StoredReview, addsExcellent: boolean, given: string | undefined): Promise<string> {
+  const { met, sentence } = quotaOf(review, await listReviewedMembers(ctx, review))
+  if (met) return ''
+  if (!addsExcellent) return review.overReason
+  if (given?.trim() === '') throw tooManyExcellentError(sentence)
+  return given ?? (review.overReason || defaultOverReason)
+}
+
+/**
+ * Amends a closed review, keeps the old value visible, and tells the member. Idempotent.
+ * @throws DomainError ID_TAKEN, WRONG_STATE, TOO_MANY_EXCELLENT
  */
 export async function amendClosedReview(
   ctx: Context,
@@ -176,6 +191,9 @@ export async function amendClosedReview(
   await ctx.query(
     sql`update reviews.person set ${assignment}, version = version + 1 where ${ofReview(review)} and member_id = ${input.memberId}`,
   )
-  await ctx.query(sql`update reviews.review set version = version + 1 where ${ofReview(review)}`)
+  const addsExcellent = field === 'grade' && grade === 'EXCELLENT' && person.grade !== grade
+  const overReason = await getOverReason(ctx, review, addsExcellent, input.overReason)
+  await ctx.query(sql`update reviews.review set over_reason = ${overReason}, version = version + 1 where ${ofReview(review)}`)
+  await notifyReviewedMembers(ctx, branch, year, [person], 'amended', `:${id}`)
   ctx.happened('reviews.review.amended', branch, input.memberId, { data: { year, field: input.field } })
 }

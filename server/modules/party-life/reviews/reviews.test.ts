@@ -253,7 +253,9 @@ describe('a review', () => {
     expect(await secretary.refusal(reviews.amendReview, { params, body: { ...body, new: '很好' } })).toMatchObject({
       fields: [{ path: 'body.new' }],
     })
-    await secretary.call(reviews.amendReview, { params, body })
+    const unexplained = { params, body: { ...body, overReason: '' } }
+    expect(await secretary.refusal(reviews.amendReview, unexplained)).toMatchObject({ code: 'TOO_MANY_EXCELLENT' })
+    expect((await secretary.call(reviews.amendReview, { params, body })).overReason).toBe('评议结束后更正等次')
     expect(
       (await secretary.call(reviews.amendReview, { params, body })).people.find(({ memberId }) => memberId === memberIdAt(3)),
     ).toMatchObject({
@@ -263,6 +265,17 @@ describe('a review', () => {
     const { grade, amendments } = await member(3).call(reviews.getMyLetter, { params: { year } })
     expect(grade).toBe('EXCELLENT')
     expect(amendments).toMatchObject([{ field: 'grade', old: 'QUALIFIED', new: 'EXCELLENT', reason: '漏计了两张票', byName: '李阿普' }])
+    const titles = (await member(3).call(listNotifications)).items.map(({ title }) => title.zh)
+    expect(titles.filter((title) => title.includes('已更正'))).toHaveLength(1)
+  })
+
+  test('has a reason for too many 优秀 only while its amended grades exceed the limit', async () => {
+    async function amend(grade: string, overReason: string) {
+      const body = { memberId: memberIdAt(3), field: 'grade' as const, new: grade, reason: '抄错了', overReason }
+      return (await secretary.call(reviews.amendReview, { params: reviewParams({ amendmentId: randomUUID() }), body })).overReason
+    }
+    expect(await amend('QUALIFIED', '')).toBe('')
+    expect(await amend('EXCELLENT', '抗洪中表现突出')).toBe('抗洪中表现突出')
   })
 })
 

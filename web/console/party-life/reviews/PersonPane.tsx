@@ -119,13 +119,13 @@ function OpinionForm({ review: { organisationId, year }, person: { memberId, pro
   )
 }
 
-function AmendmentForm({ review: { organisationId, year }, person: { memberId } }: { review: Review; person: ReviewedMember }) {
+function AmendmentForm({ review: { organisationId, year, quota }, person: { memberId } }: { review: Review; person: ReviewedMember }) {
   const t = useT()
   const toast = useToast()
   const amending = useAction(amendReview)
   const [open, setOpen] = useState(false)
   const [amendmentId] = useState(newId)
-  const initial = { field: 'opinion' as (typeof amendedFields)[number], new: '', reason: '' }
+  const initial = { field: 'opinion' as (typeof amendedFields)[number], new: '', reason: '', overReason: '' }
   const draft = useDraft(`amendment.${year}.${memberId}`, initial, ['new', 'reason'])
   const label = t('console.reviews.amendNew')
   if (!open) {
@@ -145,6 +145,8 @@ function AmendmentForm({ review: { organisationId, year }, person: { memberId } 
             ? { type: 'one of', label, none: '—', options: grades }
             : { type: 'text', longest: 4000, lines: 4, wide: true, label },
         reason: { type: 'text', longest: 200, wide: true, label: t('console.reviews.amendReason'), hint: t('console.reviews.amendHint') },
+        overReason: draft.value.new === 'EXCELLENT' &&
+          quota.excellent >= quota.most && { type: 'text', longest: 500, wide: true, label: t('console.reviews.overReason') },
       }}
       ready={draft.value.new.trim() !== '' && draft.value.reason.trim() !== ''}
       action={amending}
