@@ -60,3 +60,10 @@ export const Done = z.object({ done: z.literal(true) })
 /** Builds a schema for path parameters that are all ids. */
 export const idParams = <K extends string>(...names: K[]) =>
   z.strictObject(Object.fromEntries(names.map((name) => [name, Id])) as Record<K, typeof Id>)
+
+/** What voiding or correcting a record would change. */
+export const CorrectionPreview = z.object({
+  effects: z.array(Sentence),
+  /** Why it is not possible, and what to do instead. */
+  obstacle: Sentence.nullable(),
+})

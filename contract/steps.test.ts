@@ -26,6 +26,7 @@ const gatheringOperations: Record<keyof typeof gatheringSteps, Operation> = {
   cancel: meetings.cancelGathering,
   postpone: meetings.postponeGathering,
   amend: record.amendGathering,
+  void: record.voidGathering,
 }
 
 const reviewOperations: Record<Exclude<keyof typeof reviewSteps, 'assess' | 'cast'>, Operation> = {

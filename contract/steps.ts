@@ -49,7 +49,7 @@ const notStartedStates = ['PLANNED', 'NOTIFIED', 'POSTPONED'] as const
  * DRAFT_MINUTES the record is written; the roll-call can still be corrected.
  * CONFIRMED     a second person has confirmed the record; changes now need an amendment.
  * ARCHIVED      filed.
- * CANCELLED     cancelled with a reason; never counts.
+ * CANCELLED     cancelled, or its record voided, with a reason; never counts.
  */
 export const gatheringSteps = {
   plan: { may: 'write:gathering', from: notStartedStates, zh: '修改安排', en: 'change the plan' },
@@ -75,6 +75,7 @@ export const gatheringSteps = {
   cancel: { may: 'write:gathering', from: notStartedStates, zh: '取消', en: 'cancel' },
   postpone: { may: 'write:gathering', from: notStartedStates, zh: '延期', en: 'postpone' },
   amend: { may: 'amend:gathering', from: ['CONFIRMED', 'ARCHIVED'], zh: '更正', en: 'amend' },
+  void: { may: 'amend:gathering', from: ['DRAFT_MINUTES', 'CONFIRMED', 'ARCHIVED'], zh: '撤销记录', en: 'void the minutes' },
 } as const satisfies Steps<GatheringState>
 
 export type GatheringStep = keyof typeof gatheringSteps

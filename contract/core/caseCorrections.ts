@@ -1,7 +1,7 @@
 /** Voiding a step that an office took by mistake. The case goes on as if the step had not been taken, and its timeline shows both. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { idParams, line, Sentence } from '../schemas.ts'
+import { CorrectionPreview, idParams, line } from '../schemas.ts'
 import { Case, handling } from './cases.ts'
 
 export const previewVoidStep = operation({
@@ -11,11 +11,7 @@ export const previewVoidStep = operation({
   summary: { zh: '预览撤销办理步骤的影响', en: 'Preview voiding a step of a case' },
   access: handling,
   params: idParams('organisationId', 'caseId', 'entryId'),
-  returns: z.object({
-    effects: z.array(Sentence),
-    /** Why the step cannot be voided, and what to do instead. */
-    obstacle: Sentence.nullable(),
-  }),
+  returns: CorrectionPreview,
   fails: ['NOT_FOUND'],
 })
 

@@ -1,7 +1,7 @@
 /** The ledger of member changes (党员变动), and how a wrong entry is voided (撤销) or its day corrected (更正). */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
-import { Day, Id, idParams, line, page, PageQuery, Sentence, text } from '../schemas.ts'
+import { CorrectionPreview, Day, Id, idParams, line, page, PageQuery, text } from '../schemas.ts'
 import { memberChanges, MemberInput } from './members.ts'
 
 const correctors = {
@@ -45,11 +45,7 @@ export const listMemberChanges = operation({
   returns: page(MemberChange),
 })
 
-export const CorrectionPreview = z.object({
-  /** What the correction changes. */
-  effects: z.array(Sentence),
-  /** Why it is impossible, and the way forward. */
-  obstacle: Sentence.nullable(),
+export const MemberCorrectionPreview = CorrectionPreview.extend({
   needsApproval: z.boolean(),
   /** The identity number was erased when the member left the province, so it must be entered again. */
   needsIdentityNumber: z.boolean(),
@@ -64,7 +60,7 @@ export const previewMemberCorrection = operation({
   params: idParams('organisationId', 'changeId'),
   /** `on`: the right day. Without it, the entry is voided. */
   query: z.object({ on: Day.optional() }),
-  returns: CorrectionPreview,
+  returns: MemberCorrectionPreview,
   fails: ['NOT_FOUND'],
 })
 

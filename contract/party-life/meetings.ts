@@ -443,6 +443,7 @@ export const auditNames = {
   'meetings.exemption.put': { zh: '登记长期免到', en: 'Set an exemption' },
   'meetings.exemption.visited': { zh: '登记送学上门', en: 'Record home study visit' },
   'meetings.gathering.amended': { zh: '更正已确认的会议记录', en: 'Amend confirmed minutes' },
+  'meetings.gathering.voided': { zh: '撤销会议记录', en: 'Void minutes' },
   'meetings.gathering.imported': { zh: '导入会议记录', en: 'Import a meeting' },
   'meetings.gathering.importUndone': { zh: '撤销导入会议记录', en: 'Undo the import of a meeting' },
   'meetings.gathering.archived': { zh: '会议记录归档', en: 'Archive minutes' },

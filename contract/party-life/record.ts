@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { AgendaItem, Gathering, gatheringAttenders, gatheringPath, gatheringWriters, ResolutionInput, Speech } from './meetings.ts'
 import { operation } from '../operation.ts'
-import { Id, idParams, line, Moment, Sentence, text, Version } from '../schemas.ts'
+import { CorrectionPreview, Day, Id, idParams, line, Moment, Sentence, text, Version } from '../schemas.ts'
 
 const gatheringParams = idParams('organisationId', 'gatheringId')
 const secretaries = { COMMITTEE_ADMIN: ['own'], BRANCH_SECRETARY: ['own', 'child'] } as const
@@ -137,8 +137,21 @@ export const archiveGathering = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
 
+const amenders = { may: 'amend:gathering', within: 'organisationId', afterEnd: true, expect: secretaries } as const
+
 /** The fields of a confirmed record that can be amended. */
-export const amendable = ['minutes', 'attendance', 'actualStart', 'actualEnd', 'agenda', 'votes', 'place', 'title', 'attachment'] as const
+export const amendable = [
+  'minutes',
+  'attendance',
+  'heldOn',
+  'actualStart',
+  'actualEnd',
+  'agenda',
+  'votes',
+  'place',
+  'title',
+  'attachment',
+] as const
 
 export const amendGathering = operation({
   id: 'meetings.amendGathering',
@@ -148,16 +161,44 @@ export const amendGathering = operation({
     zh: '更正已确认的会议记录（双人办理，原文保留可见）',
     en: 'Amend a confirmed record (two-person approval; the old text stays visible)',
   },
-  access: { may: 'amend:gathering', within: 'organisationId', afterEnd: true, expect: secretaries },
+  access: amenders,
   params: idParams('organisationId', 'gatheringId', 'amendmentId'),
   body: z.strictObject({
     field: z.enum(amendable),
     /** The member, for `attendance`; the item of the agenda, for `agenda` and `votes`; the file to remove, for `attachment`. */
     of: Id.nullable().default(null),
-    /** By `field`: a text, a time on the same day, an attendance state, votes as `9 1 0` (for, against, abstained), or empty for a file. */
+    /** By `field`: a text, a day, a time on the same day, an attendance state, votes as `9 1 0` (for, against, abstained), or empty for a file. */
     new: text(50000),
     reason: line(200),
   }),
   returns: Gathering,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'ID_TAKEN', 'AGREEMENT_NEEDED', 'TIMES_IMPOSSIBLE', 'VOTES_DO_NOT_ADD_UP'],
+})
+
+export const voidGathering = operation({
+  id: 'meetings.voidGathering',
+  method: 'PUT',
+  path: `${gatheringPath}/voiding`,
+  summary: {
+    zh: '撤销未召开或重复录入的会议记录（已确认的须双人办理）',
+    en: 'Void the record of a meeting that was not held or was entered twice (two-person approval once confirmed)',
+  },
+  access: amenders,
+  params: gatheringParams,
+  body: z.strictObject({ reason: line(200) }),
+  returns: Gathering,
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'AGREEMENT_NEEDED'],
+})
+
+export const previewGatheringCorrection = operation({
+  id: 'meetings.previewGatheringCorrection',
+  method: 'GET',
+  path: `${gatheringPath}/correction`,
+  summary: { zh: '预览撤销会议记录或更正会议日期的影响', en: 'Preview voiding a record, or correcting its day' },
+  access: amenders,
+  params: gatheringParams,
+  /** The corrected day. Without it, the preview is that of voiding. */
+  query: z.strictObject({ heldOn: Day.optional() }),
+  returns: CorrectionPreview,
+  fails: ['NOT_FOUND', 'WRONG_STATE'],
 })

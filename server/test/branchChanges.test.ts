@@ -12,7 +12,7 @@ import { listToRing } from '#contract/party-life/duties'
 import { listExemptions, putExemption } from '#contract/party-life/exemptions'
 import * as meetings from '#contract/party-life/meetings'
 import { answerDispute, disputeParticipation, getMyLedger, listParticipations } from '#contract/party-life/participations'
-import { amendGathering } from '#contract/party-life/record'
+import { amendGathering, voidGathering } from '#contract/party-life/record'
 import * as reviews from '#contract/party-life/reviews'
 import { listNotifications } from '#contract/portal/notifications'
 import { putAct } from '#contract/portal/sync'
@@ -248,30 +248,44 @@ test('an offline leave request for a meeting that was since cancelled is refused
   })
 })
 
-test('a participation record follows a lost quorum, a corrected title and the mergers of host and home', async () => {
+test('a participation record follows a lost quorum, a corrected title and day, a voiding, and the mergers of host and home', async () => {
   const scenario = await floating.createFloatingScenario(testApp)
   const { member, memberId, hostBranch, hostRecorder, hostCommittee } = scenario
   const registrationId = await floating.registerDeparture(scenario, memberId)
   await floating.issueTestPass(testApp, scenario, registrationId)
   await floating.reportInAtHost(scenario, await floating.bindPassToPhone(member))
   await floating.assignToHostBranch(scenario, registrationId)
-  const params = await announceMeeting({ secretary: hostRecorder, organisationId: scenario.branch })
-  const { roster } = await hostRecorder.call(meetings.startGathering, { params, body: { at: earlierToday() } })
-  const rows = roster.map((row) => ({ memberId: row.memberId, state: 'PRESENT_ONSITE' as const, deviceAt: earlierToday() }))
-  await hostRecorder.call(putAttendance, { params, body: { rows } })
-  await floating.confirmHostGathering(scenario, params.gatheringId)
+  async function attend() {
+    const params = await announceMeeting({ secretary: hostRecorder, organisationId: scenario.branch })
+    const { roster } = await hostRecorder.call(meetings.startGathering, { params, body: { at: earlierToday() } })
+    const rows = roster.map((row) => ({ memberId: row.memberId, state: 'PRESENT_ONSITE' as const, deviceAt: earlierToday() }))
+    await hostRecorder.call(putAttendance, { params, body: { rows } })
+    await floating.confirmHostGathering(scenario, params.gatheringId)
+    await testApp.catchUp()
+    return { params, roster }
+  }
+  const voiding = { params: (await attend()).params, body: { reason: '重复录入' } }
+  const { params, roster } = await attend()
+  await withApproval(hostCommittee, () => hostBranch.call(voidGathering, voiding))
   const readRecord = async () => {
     await testApp.catchUp()
-    return (await member.call(getMyLedger, { params: { year: Number(year) } })).participations[0] ?? expect.unreachable()
+    const { items } = await scenario.secretary.call(listParticipations, { params: { organisationId: scenario.home }, query: { memberId } })
+    expect(items).toHaveLength(1)
+    return items[0]
   }
   const { id: participationId, kinds } = await readRecord()
   expect(kinds).toEqual(['GENERAL_MEETING'])
+  expect((await member.call(getMyLedger, { params: { year: Number(year) } })).participations).toMatchObject([{ id: participationId }])
   const absences = roster.filter(({ hasVote }) => hasVote).map((row) => ({ field: 'attendance' as const, of: row.memberId, new: 'ABSENT' }))
-  for (const change of [...absences, { field: 'title' as const, of: null, new: '座谈会' }]) {
+  for (const change of [
+    ...absences,
+    { field: 'title' as const, of: null, new: '座谈会' },
+    { field: 'heldOn' as const, of: null, new: floating.daysAgo(2) },
+  ]) {
     const amendment = { params: { ...params, amendmentId: randomUUID() }, body: { ...change, reason: '记录有误' } }
     await withApproval(hostCommittee, () => hostBranch.call(amendGathering, amendment))
   }
-  expect.soft(await readRecord()).toMatchObject({ kinds: [], title: '座谈会' })
+  expect.soft(await readRecord()).toMatchObject({ kinds: [], title: '座谈会', on: floating.daysAgo(2) })
 
   await member.call(disputeParticipation, { params: { participationId }, body: { text: '当天开的是党员大会' } })
   const hasTask = async () => (await hostCommittee.call(listMyTasks)).items.some(({ kind }) => kind === 'floating.ANSWER')

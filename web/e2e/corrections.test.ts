@@ -1,9 +1,10 @@
-/** Users undo mistakes on the phone and in the console: a death, a dues payment, and steps of cases. */
+/** Users undo mistakes on the phone and in the console: a death, a dues payment, a meeting, and steps of cases. */
 import { randomUUID } from 'node:crypto'
 import { openMyCase } from '#contract/core/cases'
 import { me } from '#contract/portal/identity'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { getMember } from '#contract/directory/members'
+import { getGathering } from '#contract/party-life/meetings'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { demoId, findNode } from '#modules/directory/organisations'
 import { transact } from '#platform'
@@ -11,6 +12,7 @@ import { addDays, dayOf } from '#rules'
 import { applyForAdmission, nextApplicantIdentityNumber, readAdmission, takeAdmissionStep } from '../../server/test/drivers/admission.ts'
 import { type BranchOffice, recordStatusChange } from '../../server/test/drivers/corrections.ts'
 import { appointDuesClerks, assessDues, fetchDuesLedger } from '../../server/test/drivers/dues.ts'
+import { holdThemeDay } from '../../server/test/drivers/gathering.ts'
 import { registerMembers } from '../../server/test/drivers/membership.ts'
 import { deskOf } from '../../server/test/fixtures/offices.ts'
 import { signInAs, signInByName } from '../../server/test/harness/person.ts'
@@ -171,4 +173,43 @@ test('a secretary voids a step of an admission and of a room booking on her phon
   expect(await a11yViolations(page, 'elder')).toEqual([])
   await page.getByRole('button', { name: '确认撤销' }).click()
   await page.getByText('同意（已撤销）').waitFor()
+})
+
+test('a secretary corrects the day of a meeting in the console, and voids its record on the phone', async () => {
+  const { secretary, branch, admin } = office
+  const [recorderId = ''] = await registerMembers(secretary, branch, 1, { name: '普记录', branchSince: daysAgo(5) })
+  const recorder = await signInAs(site.app, { role: 'RECORDER', node: branch, memberId: recorderId })
+  const params = await holdThemeDay(recorder, secretary, branch)
+  async function approve(words: string) {
+    const { id = '' } = (await admin.call(listAgreements)).others.find(({ about }) => about.zh.includes(words)) ?? {}
+    await admin.call(decideAgreement, { params: { agreementId: id }, body: { agreed: true } })
+  }
+  const page = await site.openAs('李阿普', `/console/o/${branch.id}/gatherings/${branch.id}/${params.gatheringId}`, { size: 'console' })
+  const section = page.getByRole('region', { name: '更正', exact: true })
+  await section.getByRole('button').click()
+  await section.getByLabel('更正项目').selectOption('会议日期')
+  await section.getByLabel('更正为').fill(daysAgo(10))
+  await section.getByLabel('更正为').press('Tab')
+  await section.getByText('普记录当日不在应到名单中').waitFor()
+  await section.getByLabel('更正原因').fill('补录时选错了日期')
+  await saveScreenshot(page, 'corrections-console-meeting')
+  expect(await a11yViolations(page)).toEqual([])
+  await section.getByRole('button', { name: '提交更正' }).click()
+  await section.getByText('已提交').waitFor()
+  await approve('补录时选错了日期')
+  expect((await secretary.call(getGathering, { params })).heldOn).toBe(daysAgo(10))
+
+  const phone = await site.openAs('李阿普', `/meetings/${branch.id}/${params.gatheringId}`)
+  await phone.getByRole('button', { name: '撤销记录' }).click()
+  const sheet = phone.getByRole('dialog', { name: '撤销记录' })
+  await sheet.getByText('不再计入主题党日的次数').waitFor()
+  await sheet.getByLabel('撤销原因').fill('与已有记录重复')
+  await saveScreenshot(phone, 'corrections-phone-meeting')
+  expect(await a11yViolations(phone)).toEqual([])
+  await sheet.getByRole('button', { name: '提交撤销' }).click()
+  await sheet.getByText('已提交').waitFor()
+  await approve('与已有记录重复')
+  await page.reload()
+  await page.getByRole('list', { name: '更正' }).getByText('已撤销').waitFor()
+  await saveScreenshot(page, 'corrections-console-meeting-voided')
 })

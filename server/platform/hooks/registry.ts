@@ -21,6 +21,11 @@ export class HookRegistry {
   all<T, Key extends string>(hook: Hook<T, Key>): T[] {
     return [...this.#entriesOf(hook).values()] as T[]
   }
+
+  /** The keys that have an implementation. */
+  keys<T, Key extends string>(hook: Hook<T, Key>): Key[] {
+    return [...this.#entriesOf(hook).keys()] as Key[]
+  }
 }
 
 /** Each module's `tables` and `references`. The registry fills it, so that any transaction can read the declarations. */

@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { putMember, transferMember } from '#contract/directory/members'
+import { amendGathering, voidGathering } from '#contract/party-life/record'
 import type { Role } from '#contract/roles'
 import { listBranchAccounts } from '#modules/membership/dues'
 import { rosterOf } from '#modules/directory/members'
@@ -11,8 +12,10 @@ import { type Node, setClock } from '#platform'
 import { addDays, SeededRandom } from '#rules'
 import { createTestApp, type Person, type TestApp, type TestOrganisation } from '#test-app'
 import { ask, changeOrganisation, figuresByName } from '../drivers/analytics.ts'
+import { withApproval } from '../drivers/approvals.ts'
 import { type BranchOffice, correctChange, recordStatusChange, settleMemberChanges } from '../drivers/corrections.ts'
 import { addDuesEntry, appointDuesClerks, assessDues, collectDues, publishDues } from '../drivers/dues.ts'
+import { holdThemeDay } from '../drivers/gathering.ts'
 import { memberBody } from '../drivers/membership.ts'
 import { type Balance, fetchYearBalance, lockYear } from '../drivers/statistics.ts'
 import { takeStepAs, transferOutOfProvince } from '../drivers/transfer.ts'
@@ -25,6 +28,7 @@ const metrics = [
   ['changes', 'movedIn'],
   ['changes', 'movedOut'],
   ['changes', 'died'],
+  ['meetings', 'meetings'],
 ] as const
 
 /** One copy of the prefecture. Its methods take names without the copy's prefix. */
@@ -128,6 +132,23 @@ class Prefecture {
     return booked?.entryId ?? ''
   }
 
+  /** @returns the id of the confirmed record */
+  async holdMeeting(day: string): Promise<string> {
+    const { secretary, branch } = await this.office('甲二')
+    return (await holdThemeDay(await this.who('RECORDER', '甲二'), secretary, branch, 0, `${day}T09:00:00+08:00`)).gatheringId
+  }
+
+  /** Voids a meeting's record, or corrects its day. */
+  async correctMeeting(gatheringId: string, day?: string): Promise<void> {
+    const { secretary, branch, admin } = await this.office('甲二')
+    const [params, amendmentId, reason] = [{ organisationId: branch.id, gatheringId }, randomUUID(), '录入有误']
+    await withApproval(admin, () =>
+      day === undefined
+        ? secretary.call(voidGathering, { params, body: { reason } })
+        : secretary.call(amendGathering, { params: { ...params, amendmentId }, body: { field: 'heldOn', new: day, reason } }),
+    )
+  }
+
   async merge(): Promise<void> {
     const people = { admin: await this.who('ORG_DEPARTMENT', '甲县'), approver: await this.who('ORG_DEPARTMENT', '州') }
     await changeOrganisation(this.testApp.app, people, this.node(mergedBranch).id, this.today, {
@@ -185,7 +206,7 @@ interface TrueMember {
   isLost: boolean
 }
 
-/** What the untidy copy still has to enter or correct for a member. */
+/** What the untidy copy still has to enter or correct for a member or a meeting. */
 interface Pending {
   /** It must be done before the merger, which would make it impossible. */
   precedesMerger: boolean
@@ -308,6 +329,15 @@ class CorrectionSimulation {
     })
   }
 
+  /** Enters a meeting with a wrong day, or one that was not held. */
+  async enterMeeting(): Promise<void> {
+    const { clean, untidy, random, today } = this
+    const wasHeld = random.permille(600)
+    if (wasHeld) await clean.holdMeeting(today)
+    const id = await untidy.holdMeeting(addDays(today, -1 - random.below(40)))
+    this.later(id, wasHeld ? 'meeting too early' : 'wrong meeting', false, () => untidy.correctMeeting(id, wasHeld ? today : undefined))
+  }
+
   async finishPending(isDue: (pending: Pending) => boolean): Promise<void> {
     for (const [name, pending] of this.pending) {
       if (!isDue(pending)) continue
@@ -330,6 +360,7 @@ class CorrectionSimulation {
       const other = random.of(branches.filter((each) => each !== at && this.current(each) === each))
       await (random.permille(450) ? this.enterTrueEvent(person, at, other) : this.enterMistake(person, at, other))
     }
+    await this.enterMeeting()
     await settleMemberChanges(this.clean.testApp)
   }
 }

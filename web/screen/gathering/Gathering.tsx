@@ -113,7 +113,7 @@ function RecordBody({ record }: { record: GatheringRecord }) {
             {formatDateTime(amendment.at, language)} {amendment.byName} · {amendment.reason}
           </span>
           <br />
-          <del>{amendment.old}</del> <ins>{amendment.new}</ins>
+          <del>{t(amendment.words.old)}</del> <ins>{t(amendment.words.new)}</ins>
         </p>
       ))}
     </ScrollRegion>

@@ -15,7 +15,7 @@ import { getMember, putMember, putStanding, revealIdentity, transferMember } fro
 import type { BodyIn } from '#contract/operation'
 import { putChange } from '#contract/directory/organisations'
 import { getPaper } from '#contract/portal/papers'
-import { amendGathering } from '#contract/party-life/record'
+import { amendGathering, previewGatheringCorrection, voidGathering } from '#contract/party-life/record'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp } from '#test-app'
 import { changeMemberStatus } from '#modules/directory/members'
@@ -547,6 +547,25 @@ describe('a vote has no effect on an admission', () => {
     const amendment = { params: { ...params, amendmentId: randomUUID() }, body }
     await withApproval(secondBranch.admin, () => secondBranch.secretary.call(amendGathering, amendment))
     expect(await getStepError(secondBranch, admissionId, 'preview')).toContain('更正后')
+  })
+
+  test('when its record is voided, which an approved admission prevents', async () => {
+    const { secretary, admin } = secondBranch
+    async function admit(name: string) {
+      const { id } = await advanceAdmission(secondBranch, (await createTarget(secondBranch, name)).id, stepNumber.admissionVote)
+      const { params } = await holdAdmissionMeeting(secondBranch, '2024-06-04', [{ admissionId: id, motion: 'ADMIT' }])
+      await advanceAdmission(secondBranch, id, stepNumber.approve)
+      return { id, request: { params, body: { reason: '会议并未召开' } } }
+    }
+    const pending = await admit('玉罕')
+    const { effects } = await secretary.call(previewGatheringCorrection, { params: pending.request.params, query: {} })
+    expect(effects).toContainEqual(expect.objectContaining({ zh: expect.stringMatching(/^发展党员（尾号\d{4}）引用了本次会议/) }))
+    await withApproval(admin, () => secretary.call(voidGathering, pending.request))
+    expect(await getStepError(secondBranch, pending.id, 'approve', { approvedOn: '2024-06-10' })).toContain('已撤销')
+
+    const approved = await admit('玉香')
+    await take(secondBranch, approved.id, 'approve', { approvedOn: '2024-06-10' })
+    expect((await secretary.refusal(voidGathering, approved.request)).detail).toMatch(/已依据本次会议作出决定.*撤销审批/)
   })
 })
 

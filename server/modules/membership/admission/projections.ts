@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { applyAutomaticStep, applyStepForDeparture, createCaseWithHistory, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
+import { recordEventTypes } from '#modules/party-life/meetings'
 import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { candidateOf, findCandidateRecord, type CandidateRecord, selectAdmissions, progressOf } from './rows.ts'
@@ -14,13 +15,7 @@ import { findNextStep } from './progress.ts'
  */
 export const admissionProjection: Projection = {
   name: 'admission.follow',
-  listens: [
-    'meetings.gathering.confirmed',
-    'meetings.gathering.amended',
-    'members.member.changed',
-    'members.member.transferred',
-    'cases.case.moved',
-  ],
+  listens: [...recordEventTypes, 'members.member.changed', 'members.member.transferred', 'cases.case.moved'],
   async apply(ctx, events) {
     const of = (module: string) => events.filter(({ type }) => type.startsWith(module))
     const nodeIds = of('meetings.').map(({ nodeId }) => nodeId)

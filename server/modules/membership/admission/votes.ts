@@ -4,7 +4,13 @@ import type { CaseDetail } from '#modules/core/cases'
 import type { putOnAgenda } from '#contract/membership/admission'
 import { putGathering } from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
-import { type ConfirmedResolution, listResolutionsSince, listUnconfirmedGatherings, storedGathering } from '#modules/party-life/meetings'
+import {
+  type ConfirmedResolution,
+  type GatheringUse,
+  listResolutionsSince,
+  listUnconfirmedGatherings,
+  storedGathering,
+} from '#modules/party-life/meetings'
 import { listCurrentAndFormerMembers } from '#modules/directory/members'
 import { listMergedPredecessors, seatsOf } from '#modules/directory/organisations'
 import {
@@ -175,17 +181,25 @@ export async function getVoteOutcome(ctx: Context, detail: CaseDetail): Promise<
   return { amiss }
 }
 
-/** Checks again on approval that the resolution passed, because a confirmed record can be amended. @throws DomainError WRONG_STATE */
+export const admissionGatheringUse: GatheringUse = {
+  decidingSteps: ['approve', 'makeFull', 'extend', 'disqualify'],
+  remedy: localized(
+    '审批有误的，请先在支部的“变动记录”或该办件中撤销审批。',
+    'Void the approval first, under the branch’s “Member changes” or in the case.',
+  ),
+}
+
+/** Checks again on approval that the resolution passed, because a record can be amended or voided. @throws DomainError WRONG_STATE */
 export async function assertResolutionStillPassed(ctx: Context, detail: CaseDetail): Promise<void> {
   const { answers } = detail.life
   const holds = await ctx.find(sql`
     select from meetings.gathering g, jsonb_array_elements(g.resolutions) r
-    where g.id = ${textAnswer(answers, 'gathering')} and r ->> 'title' = ${textAnswer(answers, 'resolved')} and (r ->> 'passed')::boolean`)
+    where g.id = ${textAnswer(answers, 'gathering')} and g.state <> 'CANCELLED' and r ->> 'title' = ${textAnswer(answers, 'resolved')} and (r ->> 'passed')::boolean`)
   if (holds !== undefined) return
   throw domainError(
     'WRONG_STATE',
-    '会议记录更正后该决议未通过，或会议在其他党委范围内召开、无法核对。请退回支部重新办理。',
-    'The corrected minutes show that the resolution failed, or the meeting was held under another committee and cannot be verified. Return the case to the branch.',
+    '会议记录已撤销、更正后该决议未通过，或会议在其他党委范围内召开、无法核对。请退回支部重新办理。',
+    'The minutes were voided or now show that the resolution failed, or the meeting was held under another committee and cannot be verified. Return the case to the branch.',
   )
 }
 

@@ -2,6 +2,7 @@
 import { caseStepsHook } from '#modules/core/cases'
 import { getElection, getElectionOutlook, getElectionPaper, listTerms } from '#contract/membership/elections'
 import { openElectionHook } from '#modules/directory/organisations'
+import { gatheringUseHook } from '#modules/party-life/meetings'
 import { handlePaper } from '#modules/portal/papers'
 import { lazySeed, handle, type Module } from '#platform'
 import { listWithdrawalTasks } from './departedWinners.ts'
@@ -26,7 +27,17 @@ export const elections: Module = {
     ),
   ],
   tasks: listWithdrawalTasks,
-  hooks: [caseStepsHook.implement('election', electionHooks), openElectionHook.implement(hasOpenElection)],
+  hooks: [
+    caseStepsHook.implement('election', electionHooks),
+    openElectionHook.implement(hasOpenElection),
+    gatheringUseHook.implement('election', {
+      decidingSteps: ['reply'],
+      remedy: {
+        zh: '考勤或日期有误的，请更正会议记录；选举无效的，请报上级党组织处理。',
+        en: 'Amend wrong attendance or a wrong day. Report an invalid election to the superior.',
+      },
+    }),
+  ],
   references: [{ table: 'cases.case', references: { received_by: electionReference } }],
   jobs: (services) => [endLapsedElectionsJob(services)],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),

@@ -1,6 +1,6 @@
 /** Checks shared by the `standing` and `disposition` procedures: the member that a case is about, and the branch's vote. */
 import type { CaseDetail } from '#modules/core/cases'
-import { listPassedResolutions } from '#modules/party-life/meetings'
+import { type GatheringUse, listPassedResolutions } from '#modules/party-life/meetings'
 import { holdsMembers, listCurrentAndFormerMembers, lockMemberStatus, type MemberStatus, withBranchScope } from '#modules/directory/members'
 import { listMergedPredecessors } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, advisoryLock, type Node, type LocalizedText, sql, validationError } from '#platform'
@@ -132,13 +132,28 @@ export async function getPassedVote(
   )
 }
 
-/** Checks again that the case's resolution passed, because a confirmed record can be amended. True for a case without a vote. */
+function findVoteText({ vote }: Answers): string | undefined {
+  return isLocalizedText(vote) ? vote.zh : typeof vote === 'string' ? vote : undefined
+}
+
+const isVoteOn = (vote: string, days: readonly string[], title: string): boolean =>
+  days.some((heldOn) => vote.startsWith(formatResolution({ heldOn, title })))
+
+/** Checks again that the case's resolution passed, because a record can be amended or voided. True for a case without a vote. */
 export async function isResolutionStillPassed(ctx: Context, { county, organisationId, life, openedOn }: CaseDetail): Promise<boolean> {
-  const stored = life.answers['vote']
-  const vote = isLocalizedText(stored) ? stored.zh : stored
-  if (typeof vote !== 'string') return true
+  const vote = findVoteText(life.answers)
+  if (vote === undefined) return true
   const passed = await listBranchResolutions(ctx, county, organisationId ?? '', addMonths(openedOn, -maxVoteAgeMonths))
-  return passed.some((one) => vote.startsWith(formatResolution(one)))
+  return passed.some(({ heldOn, formerDays, title }) => isVoteOn(vote, [heldOn, ...formerDays], title))
+}
+
+export const voteGatheringUse: GatheringUse = {
+  decidingSteps: ['approve'],
+  remedy: {
+    zh: '记录有误的，请更正会议记录；对决定有异议的，请按申诉程序办理。',
+    en: 'Amend the minutes where they are wrong. To contest the decision, appeal against it.',
+  },
+  cites: ({ answers }, { days, resolutions }) => resolutions.some(({ title }) => isVoteOn(findVoteText(answers) ?? '', days, title)),
 }
 
 /** @throws DomainError WRONG_STATE if the corrected minutes show that the case's resolution failed */
@@ -146,8 +161,8 @@ export async function assertResolutionStillPassed(ctx: Context, detail: CaseDeta
   if (await isResolutionStillPassed(ctx, detail)) return
   throw domainError(
     'WRONG_STATE',
-    '会议记录更正后该决议未通过，无法继续办理，请撤回或不予批准。',
-    'The corrected minutes show that the resolution failed. Withdraw or reject the case.',
+    '会议记录已撤销或更正后该决议未通过，无法继续办理，请撤回或不予批准。',
+    'The minutes were voided, or now show that the resolution failed. Withdraw or reject the case.',
   )
 }
 

@@ -4,13 +4,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { getCasePaper, getMyCasePaper } from '#contract/core/caseDocuments'
 import * as cases from '#contract/core/cases'
 import { getMember, putMember, putStanding, transferMember } from '#contract/directory/members'
-import { amendGathering } from '#contract/party-life/record'
+import { amendGathering, voidGathering } from '#contract/party-life/record'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { changeMemberStatus, rosterOf, transferMembersToBranch } from '#modules/directory/members'
 import { type Node, setClock, sql, transact } from '#platform'
 import type { Answers, Member } from '#procedures'
-import { addDays, formatDay } from '#rules'
+import { addDays, dayOf, formatDay } from '#rules'
 import { standingVectors } from '#rules/vectors'
 import { admissionApplication, nextApplicantIdentityNumber } from '../../../test/drivers/admission.ts'
 import { withApproval } from '../../../test/drivers/approvals.ts'
@@ -314,6 +314,19 @@ describe('safeguards', () => {
     const params = { organisationId: branch.id, gatheringId, amendmentId: randomUUID() }
     await withApproval(committee, () => secretary.call(amendGathering, { params, body }))
     expect((await sent(committee, town, id, 'approve')).body).toMatchObject({ detail: expect.stringContaining('更正后') })
+  })
+
+  test('a vote holds after its day is corrected, and the approval then prevents voiding the record', async () => {
+    const member = await createMember()
+    const { id } = await idle(member)
+    const { id: gatheringId } = await holdResolutionMeeting(recorder, secretary, branch, `对${member.name}予以除名`)
+    await takeCaseStep(recorder, branch, id, 'voted')
+    const params = { organisationId: branch.id, gatheringId }
+    const body = { field: 'heldOn' as const, new: addDays(dayOf(new Date()), -1), reason: '日期填错' }
+    const correction = { params: { ...params, amendmentId: randomUUID() }, body }
+    await withApproval(committee, () => secretary.call(amendGathering, correction))
+    await takeCaseStep(committee, town, id, 'approve')
+    expect((await secretary.refusal(voidGathering, { params, body: { reason: '并未召开' } })).detail).toContain('已依据本次会议作出决定')
   })
 
   test('lost contact cannot be dated before a meeting that the member attended', async () => {

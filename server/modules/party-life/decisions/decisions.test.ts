@@ -7,11 +7,12 @@ import { listFeed } from '#contract/media/news'
 import { putAttendance } from '#contract/party-life/attendance'
 import { listDecisionStages, listLinkedDecisions } from '#contract/party-life/decisions'
 import { notifyGathering, putGathering, startGathering } from '#contract/party-life/meetings'
-import { confirmGathering, putRecord } from '#contract/party-life/record'
+import { confirmGathering, putRecord, voidGathering } from '#contract/party-life/record'
 import { setSeats } from '#modules/directory/organisations'
 import { catchUp, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type TestApp } from '#test-app'
+import { withApproval } from '../../../test/drivers/approvals.ts'
 import { earlierToday } from '../../../test/drivers/gathering.ts'
 import { type Desk, deskOf } from '../../../test/fixtures/offices.ts'
 import { runQueuedJobs } from '../../../test/harness/passTime.ts'
@@ -185,6 +186,21 @@ test('a stage suggests its only matching item, and warns of an earlier start or 
   await linkFirstChoice(caseId, 'consult')
   const [link] = await linksOf(await hold('GENERAL_MEETING', title, { isConfirmed: false }))
   expect(link?.warning?.zh).toContain('添加表决')
+})
+
+test('a voided record stops the announcement, and an announcement prevents voiding', async () => {
+  const approver = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  async function resolve(title: string) {
+    const { caseId, gatheringId } = await passPartyMeetings(title)
+    await secretary.take(caseId, 'resolve', assembly)
+    return { caseId, request: { params: { organisationId, gatheringId }, body: { reason: '并未召开' } } }
+  }
+  const voided = await resolve('安装路灯')
+  await withApproval(approver, () => secretary.person.call(voidGathering, voided.request))
+  await expect(recorder.take(voided.caseId, 'announce', announcement)).rejects.toThrow('请重新关联会议')
+  const announced = await resolve('修缮村委会')
+  await recorder.take(announced.caseId, 'announce', announcement)
+  expect((await secretary.person.refusal(voidGathering, announced.request)).detail).toContain('决议已公开')
 })
 
 test('names corrected in the first disclosure carry over to the second', async () => {

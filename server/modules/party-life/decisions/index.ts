@@ -1,6 +1,7 @@
 /** 四议两公开: links a village's major matter to its meetings and disclosures. */
 import * as contract from '#contract/party-life/decisions'
 import { caseStepsHook, choicesHook } from '#modules/core/cases'
+import { gatheringUseHook } from '#modules/party-life/meetings'
 import { handle, lazySeed, type Module } from '#platform'
 import { disclosuresProjection, followDisclosureJob } from './disclosures.ts'
 import { listLinkedDecisions, listDecisionStages } from './links.ts'
@@ -18,6 +19,10 @@ export const decisions: Module = {
   ],
   hooks: [
     caseStepsHook.implement('village-decision', decisionHooks),
+    gatheringUseHook.implement('village-decision', {
+      decidingSteps: ['announce'],
+      remedy: { zh: '决议已公开，记录有误的，请更正会议记录。', en: 'The decision is published. Amend the minutes where they are wrong.' },
+    }),
     ...meetingStages.map((stage) => choicesHook.implement(`decisions.${stage}`, createItemChoices(stage))),
   ],
   projections: [disclosuresProjection],

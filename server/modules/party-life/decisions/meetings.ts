@@ -52,11 +52,13 @@ export const listItems = (ctx: Context, condition: RawBuilder<unknown>): Promise
     left join lateral jsonb_array_elements(g.agenda) with ordinality i(item, place) on true
     where ${condition} order by g.planned_start desc, g.id, i.place`)
 
-/** Reads a linked item as its record stands now, with amendments. */
+/** Reads a linked item as its record stands now, with amendments. A voided record has none. */
 export async function findLinkedItem(ctx: Context, answers: Answers): Promise<AgendaItem | undefined> {
   const link = answers['meeting'] as MeetingLink | undefined
   if (link === undefined) return undefined
-  return (await listItems(ctx, sql`g.county = ${link.county} and g.id = ${link.gatheringId}`)).find(({ itemId }) => itemId === link.itemId)
+  return (await listItems(ctx, sql`g.county = ${link.county} and g.id = ${link.gatheringId} and g.state <> 'CANCELLED'`)).find(
+    ({ itemId }) => itemId === link.itemId,
+  )
 }
 
 /** Returns the kind of meeting that a stage needs. A branch without a committee does everything in general meetings. */

@@ -1,4 +1,5 @@
 /** Keeps duties up to date. Events only select the organisations to recompute; the duties always come from the records. */
+import { recordEventTypes } from '#modules/party-life/meetings'
 import { type Context, type Event, type Projection, Scope, sql, unreadEvents } from '#platform'
 import { deleteDuties, recompute, recomputeAll } from './recompute.ts'
 
@@ -36,8 +37,7 @@ const rekeyReminders = (ctx: Context, { county, id }: { county: string; id: stri
 export const dutiesProjection: Projection = {
   name: 'duties.followRecords',
   listens: [
-    'meetings.gathering.confirmed',
-    'meetings.gathering.amended',
+    ...recordEventTypes,
     'meetings.gathering.imported',
     'meetings.gathering.importUndone',
     'reviews.review.closed',

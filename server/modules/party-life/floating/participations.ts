@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import type { BodyOf, QueryOf } from '#contract/operation'
-import { findConfirmedRecord, listGuestAttendance, type GuestAttendance } from '#modules/party-life/meetings'
+import { findConfirmedRecord, listGuestAttendance, type GuestAttendance, recordEventTypes } from '#modules/party-life/meetings'
 import { namesOf } from '#modules/directory/organisations'
 import {
   domainError,
@@ -162,6 +162,7 @@ export function recordLateGuest(
 }
 
 const amendedEvent = 'meetings.gathering.amended'
+const voidedEvent = 'meetings.gathering.voided'
 const lateGuestEvent = 'floating.guest.late'
 const answeredEvent = 'floating.participation.answered'
 
@@ -182,12 +183,17 @@ async function loadLateGuest(ctx: Context, { county, subjectId, data }: Event): 
 /** Writes participations for the guests of confirmed gatherings, and moves registrations from ASSIGNED to PARTICIPATING. */
 export const participationsProjection: Projection = {
   name: 'floating.followRecords',
-  listens: ['meetings.gathering.confirmed', amendedEvent, lateGuestEvent, answeredEvent],
+  listens: [...recordEventTypes, lateGuestEvent, answeredEvent],
   async apply(ctx, events) {
     for (const event of events) {
       if (event.type === amendedEvent) {
         await copyAmendedRecord(ctx, event)
         if (event.data['field'] === 'attendance') await applyAttendanceAmendment(ctx, event)
+        // On a corrected day, a pass may cover a guest whom it did not cover before.
+        if (event.data['field'] !== 'heldOn') continue
+      }
+      if (event.type === voidedEvent) {
+        await deleteParticipations(ctx, event)
         continue
       }
       if (event.type === answeredEvent) {
@@ -208,13 +214,31 @@ export const participationsProjection: Projection = {
   async reset() {},
 }
 
-/** Copies the title and the valid kinds to all guests, because any member's corrected attendance can change the quorum. */
-async function copyAmendedRecord(ctx: Context, { county, subjectId }: Event): Promise<void> {
+/** Copies the title, the day and the valid kinds to all guests, because any member's corrected attendance can change the quorum. */
+async function copyAmendedRecord(ctx: Context, { county, subjectId, data }: Event): Promise<void> {
   const record = await findConfirmedRecord(ctx, county, subjectId)
   if (record === undefined) return
+  const copies = await ctx.query(sql<RegistrationKey>`
+    update floating.participation set title = ${record.title}, kinds = ${record.kinds}::text[], on_day = ${record.heldOn}
+    where host_path = ${record.path} and gathering_id = ${subjectId} returning county, registration_id as id`)
+  if (data['field'] === 'heldOn') for (const key of copies) await refreshLastParticipation(ctx, key)
+}
+
+async function deleteParticipations(ctx: Context, { path, subjectId }: Event): Promise<void> {
+  const deleted = await ctx.query(sql<RegistrationKey>`
+    delete from floating.participation where starts_with(host_path, ${path}) and gathering_id = ${subjectId}
+    returning county, registration_id as id`)
+  for (const key of deleted) await refreshLastParticipation(ctx, key)
+}
+
+type RegistrationKey = Record<'county' | 'id', string>
+
+async function refreshLastParticipation(ctx: Context, { county, id }: RegistrationKey): Promise<void> {
   await ctx.query(sql`
-    update floating.participation set title = ${record.title}, kinds = ${record.kinds}::text[]
-    where host_path = ${record.path} and gathering_id = ${subjectId}`)
+    update floating.registration r set last_took_part_on = (
+      select max(p.on_day) from floating.participation p where p.county = r.county and p.registration_id = r.id and p.attendance = 'PRESENT')
+    where r.county = ${county} and r.id = ${id}`)
+  await refreshDeadlines(ctx, { county, id })
 }
 
 /** Applies an attendance amendment to the amended guest only, because other guests may have been admitted after the roster was closed. */
@@ -253,12 +277,8 @@ async function refreshAfterCorrection(ctx: Context, { county, data }: Event): Pr
   const row = await ctx.get(sql<{ id: string; memberId: string; heldOn: string; path: string; attendance: string }>`
     select registration_id as id, member_id, on_day as "heldOn", coalesce(host_path, '') as path, attendance
       from floating.participation where county = ${county} and id = ${participationId}`)
-  await ctx.query(sql`
-    update floating.registration r set last_took_part_on = (
-      select max(p.on_day) from floating.participation p where p.county = r.county and p.registration_id = r.id and p.attendance = 'PRESENT')
-    where r.county = ${county} and r.id = ${row.id}`)
+  await refreshLastParticipation(ctx, { county, id: row.id })
   if (row.attendance === 'PRESENT') await markParticipating(ctx, row)
-  else await refreshDeadlines(ctx, { county, id: row.id })
 }
 
 interface DisputedRow extends Row {

@@ -1,5 +1,5 @@
 /** Amends a confirmed record. Like the confirmation, an amendment takes two people. The old value stays visible beside the new one. */
-import { attendanceStates } from '#contract/party-life/meetings'
+import type { attendanceStates } from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
 import * as recording from '#contract/party-life/record'
 import {
@@ -8,14 +8,17 @@ import {
   insert,
   requireApproval,
   assertNoViolation,
+  joinSentences,
   type LocalizedText,
   type Services,
   sql,
   validationError,
   holdFiles,
 } from '#platform'
-import { countRoster, validateActualTimes, lowerFirstLetter } from '#rules'
+import { countRoster, validateActualTimes } from '#rules'
+import { formatAmendment } from './amendmentText.ts'
 import { storeVerdicts } from './confirm.ts'
+import { correctDay, previewDayCorrection } from './correctDay.ts'
 import { getDigestPurpose, assertNotAltered } from './digest.ts'
 import type { MeetingScope } from './scope.ts'
 import { heldOn, type Roster, rosterRows, type StoredGathering, loadGathering } from './read.ts'
@@ -37,55 +40,6 @@ const diffContextLength = 12
 
 /** Attendance states that an amendment may set. */
 const amendableStates: readonly string[] = ['PRESENT_ONSITE', 'PRESENT_ONLINE', 'LEAVE', 'ABSENT'] satisfies Attendance[]
-
-const timeFormat = new Intl.DateTimeFormat('zh-CN', { timeZone: 'Asia/Shanghai', hour: '2-digit', minute: '2-digit', hour12: false })
-
-/** An amendment formatted for display. */
-export interface FormattedAmendment {
-  what: LocalizedText
-  old: LocalizedText
-  new: LocalizedText
-}
-
-const untranslated = (text: string): LocalizedText => (text === '' ? { zh: '（空）', en: '(empty)' } : { zh: text, en: text })
-
-/** Formats a stored value: an attendance state, a timestamp, votes such as `9 1 0`, an attachment's number, or text. */
-function formatValue(field: Amendment['field'], value: string): LocalizedText {
-  if (field === 'attendance')
-    return value === 'EXPECTED' ? { zh: '未登记', en: 'not marked' } : lowerFirstLetter(attendanceStates.words[value as Attendance])
-  if (field === 'actualStart' || field === 'actualEnd') return untranslated(timeFormat.format(new Date(value)))
-  if (field === 'attachment') return value === '' ? { zh: '已删除', en: 'removed' } : { zh: `附件${value}`, en: `attachment ${value}` }
-  if (field !== 'votes') return untranslated(value)
-  const [agree, against, abstain] = value.split(' ')
-  return { zh: `赞成${agree}、反对${against}、弃权${abstain}`, en: `${agree} for, ${against} against, ${abstain} abstained` }
-}
-
-/**
- * Formats an amendment for display.
- * @param field the stored field name, such as `title` or `attendance:<member>`
- */
-export function formatAmendment(
-  { agenda, resolutions }: Pick<StoredGathering, 'agenda' | 'resolutions'>,
-  roster: Roster,
-  { field, old, new: newValue }: { field: string; old: string; new: string },
-): FormattedAmendment {
-  const [kind, of = ''] = field.split(':') as [Amendment['field'], string?]
-  const nameOf = roster.find(({ memberId }) => memberId === of)?.name ?? ''
-  const item = agenda.find(({ id }) => id === of)?.title ?? ''
-  const vote = resolutions.find(({ itemId }) => itemId === of)?.title ?? item
-  const what: Record<Amendment['field'], LocalizedText> = {
-    title: { zh: '名称', en: 'title' },
-    attachment: { zh: '照片或附件', en: 'photo or attachment' },
-    place: { zh: '地点', en: 'place' },
-    minutes: { zh: '会议记录', en: 'minutes' },
-    actualStart: { zh: '开始时间', en: 'start' },
-    actualEnd: { zh: '结束时间', en: 'end' },
-    attendance: { zh: `${nameOf}的到会情况`, en: `attendance of ${nameOf}` },
-    agenda: { zh: `议题“${item}”的记录`, en: `notes on “${item}”` },
-    votes: { zh: `“${vote}”的票数`, en: `votes on “${vote}”` },
-  }
-  return { what: what[kind], old: formatValue(kind, old), new: formatValue(kind, newValue) }
-}
 
 const invalidValueError = (zh: string, en: string) => validationError('INVALID', 'body.new', zh, en)
 const invalidTargetError = () =>
@@ -129,14 +83,18 @@ function validateAndGetOldValue(gathering: StoredGathering, roster: Roster, { fi
     // Only the start must stay on the same day, because a gathering may end after midnight.
     if (Number.isNaN(Date.parse(newValue)) || (field === 'actualStart' && heldOn(newValue) !== heldOn(old))) {
       throw invalidValueError(
-        '仅可更正当日时间；日期有误的，请另行补录。',
-        'Only the time can be corrected. For a wrong date, record the meeting again.',
+        '仅可更正当日时间；日期有误的，请更正“会议日期”。',
+        'Only the time can be corrected here. For a wrong date, amend the day.',
       )
     }
     const { actualStart, actualEnd } = gathering
     const times = { actualStart: actualStart ?? newValue, actualEnd: actualEnd ?? newValue }
     assertNoViolation(validateActualTimes({ ...times, [field]: newValue }, today), 'new')
     return old
+  }
+  if (field === 'heldOn') {
+    if (of !== null) throw invalidTargetError()
+    return gathering.heldOn ?? ''
   }
   if (field === 'votes') {
     const vote = gathering.resolutions.find(({ itemId }) => itemId === of)
@@ -153,6 +111,10 @@ function validateAndGetOldValue(gathering: StoredGathering, roster: Roster, { fi
   return field === 'agenda' ? (item?.note ?? '') : gathering[field]
 }
 
+/** An error in the votes points to a field of the record form, so point it to this request's field instead. */
+const toValueError = (error: unknown): unknown =>
+  error instanceof DomainError ? validationError(error.code, 'body.new', error.sentence.zh, error.sentence.en) : error
+
 /** Re-evaluates the resolutions with the amended attendance or votes, and returns them as JSON. */
 function reevaluateResolutions(gathering: StoredGathering, roster: Roster, { field, of, new: newValue }: Amendment): string {
   const [agree = 0, against = 0, abstain = 0] = newValue.split(' ').map(Number)
@@ -162,10 +124,24 @@ function reevaluateResolutions(gathering: StoredGathering, roster: Roster, { fie
   try {
     return JSON.stringify(evaluateResolutions(resolutions, roster, gathering))
   } catch (error) {
-    // The error points to a field of the record form, so point it to this request's field instead.
-    if (error instanceof DomainError) throw validationError(error.code, 'body.new', error.sentence.zh, error.sentence.en)
-    throw error
+    throw toValueError(error)
   }
+}
+
+/** Corrects the day before the approval is asked for, so that votes that no longer add up are refused at once. @returns the effects */
+async function amendDay(
+  ctx: Context,
+  services: Services,
+  organisation: MeetingScope,
+  gathering: StoredGathering,
+  { new: day, reason }: Amendment,
+): Promise<LocalizedText> {
+  const { effects, obstacle } = await previewDayCorrection(ctx, services, organisation, gathering, day)
+  if (obstacle !== null) throw invalidValueError(obstacle.zh, obstacle.en)
+  await correctDay(ctx, organisation, gathering, day, reason).catch((error: unknown) => {
+    throw toValueError(error)
+  })
+  return joinSentences(effects)
 }
 
 /** Writes the amended value. `roster` and `resolutions` must already include the amendment. */
@@ -249,6 +225,7 @@ export async function amend(
   )
   // Only changes to attendance or votes affect the resolutions.
   const resolutions = input.field === 'attendance' || input.field === 'votes' ? reevaluateResolutions(gathering, corrected, input) : ''
+  const effects = input.field === 'heldOn' ? await amendDay(ctx, services, organisation, gathering, input) : undefined
   const isText = input.field in lengthLimits
   const formatted = formatAmendment(gathering, roster, { field, old: isText ? changed.out : old, new: isText ? changed.in : input.new })
   await requireApproval(ctx, services, {
@@ -259,14 +236,15 @@ export async function amend(
       zh: `更正“${gathering.title}”的${formatted.what.zh}：“${formatted.old.zh}”改为“${formatted.new.zh}”。理由：${input.reason}`,
       en: `Correct the ${formatted.what.en} of “${gathering.title}”: “${formatted.old.en}” becomes “${formatted.new.en}”. Reason: ${input.reason}`,
     },
+    beside: effects,
     asked: { params: { organisationId: organisation.id, gatheringId: id, amendmentId }, body: input },
   })
   const by = { accountId: ctx.account.id, byName: ctx.account.name }
   const amendment = { county, id: amendmentId, gatheringId: id, ...by, field, old, new: input.new, reason: input.reason }
   await ctx.query(insert('meetings.amendment', amendment))
-  await writeAmendedValue(ctx, gathering, corrected, resolutions, input)
+  if (input.field !== 'heldOn') await writeAmendedValue(ctx, gathering, corrected, resolutions, input)
   ctx.happened('meetings.gathering.amended', organisation, id, {
-    data: { field: input.field, of: input.of },
+    data: { field: input.field, of: input.of, ...(input.field === 'heldOn' && { formerDay: old }) },
     by: { ...ctx.caller, purpose: await getDigestPurpose(ctx, gathering) },
   })
 }

@@ -3,6 +3,7 @@ import type { segmentKinds } from '#contract/party-life/meetings'
 import { ofMembership } from '#contract/roles'
 import { type Context, sql } from '#platform'
 import { isLowAttendance } from '#rules'
+import { formerDays } from './read.ts'
 
 export interface ConfirmedSegment {
   id: string
@@ -38,6 +39,8 @@ export async function listConfirmedSegments(
 
 interface PassedResolution {
   heldOn: string
+  /** The days that the record gave before they were corrected. */
+  formerDays: string[]
   title: string
   /** Numbers of voting members who were expected, present and in favour. */
   eligible: number
@@ -48,7 +51,7 @@ interface PassedResolution {
 /** Lists the resolutions passed by confirmed general meetings on or after a day (Asia/Shanghai), oldest first. */
 export const listPassedResolutions = (ctx: Context, county: string, organisationId: string, day: string): Promise<PassedResolution[]> =>
   ctx.query(sql<PassedResolution>`
-    select g.held_on, r.title, r.eligible, r.present, r.agree from meetings.gathering g
+    select g.held_on, ${formerDays} as former_days, r.title, r.eligible, r.present, r.agree from meetings.gathering g
     cross join rows from (jsonb_to_recordset(g.resolutions) as (title text, eligible int, present int, agree int, passed boolean)) with ordinality r
     where g.county = ${county} and g.organisation_id = ${organisationId} and g.state in ('CONFIRMED', 'ARCHIVED') and g.held_on >= ${day} and r.passed
       and exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id and s.kind = 'GENERAL_MEETING')
@@ -80,6 +83,9 @@ export async function getRecordStartDays(
       where node_id = any(${organisations.map((o) => o.id)}::uuid[]) and role <> all(${ofMembership}::text[])) begun group by 1`)
   return new Map(rows.map(({ id, day }) => [id, day]))
 }
+
+/** The events after which a confirmed record counts differently. A module that copies from such records listens to all of them. */
+export const recordEventTypes = ['meetings.gathering.confirmed', 'meetings.gathering.amended', 'meetings.gathering.voided']
 
 /** Event type of a member's own check-in. `data.heldOn` is the day it counts for, or null if the gathering has none yet. */
 export const checkInEventType = 'meetings.attendance.signedIn'

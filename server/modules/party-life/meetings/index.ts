@@ -23,7 +23,9 @@ export {
   listRecentlyConfirmed,
   listPassedResolutions,
   checkInEventType,
+  recordEventTypes,
 } from './confirmed.ts'
+export { type GatheringUse, gatheringUseHook } from './dependentCases.ts'
 export { type ConfirmedResolution, listResolutionsSince, listUnconfirmedGatherings } from './resolutions.ts'
 export { isScheduledSql, listExpectedAttendees, type PlannedGathering, plannedGatherings } from './planned.ts'
 export { confirmedStates, listCallerGatherings, listOwnGatheringIds, loadGathering as storedGathering } from './read.ts'

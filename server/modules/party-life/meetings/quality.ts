@@ -13,7 +13,7 @@ export const qualityRules: readonly QualityRule[] = [
       zh: '请核对到会人数和表决结果是否仍然有效。有效的，选择“核实无误”；受影响的，请重新召开会议表决。',
       en: 'Check whether the quorum and the results still hold. If so, confirm them. If not, vote again at a new meeting.',
     },
-    listens: ['members.member.corrected', 'meetings.gathering.amended'],
+    listens: ['members.member.corrected', 'meetings.gathering.amended', 'meetings.gathering.voided'],
     findings: (nodes) => sql`
       select distinct g.organisation_id as node_id, g.id as record_id, g.title as name
       from members.voided_change v join meetings.gathering g on (g.county, g.organisation_id) = (v.county, v.organisation_id)

@@ -121,6 +121,9 @@ export const presentCount = sql`(
   select count(*)::int from meetings.attendance a
   where a.county = g.county and a.gathering_id = g.id and a.state in ('PRESENT_ONSITE', 'PRESENT_ONLINE'))`
 
+/** SQL: the days that gathering `g` had before they were corrected, as text. */
+export const formerDays = sql`array(select m.old from meetings.amendment m where (m.county, m.gathering_id) = (g.county, g.id) and m.field = 'heldOn')`
+
 export type ListRow = Omit<z.output<typeof GatheringRow>, 'organisationName'>
 
 export async function withOrganisationNames<Row extends ListRow>(

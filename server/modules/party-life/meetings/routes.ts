@@ -21,6 +21,7 @@ import { isCallerOnCommittee, syncCommitteeGuestPosts } from '#modules/directory
 import { checkRecord } from './check.ts'
 import { amend } from './amend.ts'
 import { archiveGathering, confirmGathering } from './confirm.ts'
+import { previewDayCorrection } from './correctDay.ts'
 import { addContribution, listContributions, decideContribution } from './contributions.ts'
 import { excludedFromExempting, listExemptions, putExemption, putVisit } from './exemptions.ts'
 import { listSuperiorLeaders } from './guests.ts'
@@ -36,6 +37,7 @@ import { signRecord } from './sign.ts'
 import { currentCode, checkInBatch } from './checkIn.ts'
 import { assertStepAllowed, allowedGatheringSteps } from './states.ts'
 import { openVideo, getGatheringVideo } from './video.ts'
+import { previewVoiding, voidGathering } from './void.ts'
 import { getGatheringDetail, getVerifiedGathering } from './meetingDetail.ts'
 import { listActivityPhotos, listFellowMembers, getHeldThisYear } from './branchLife.ts'
 
@@ -162,6 +164,14 @@ export function routes(services: Services): RouteHandler[] {
     handleStep(contract.cancelGathering, (ctx, branch, id, { reason }) => cancelGathering(ctx, branch, id, reason)),
     handleStep(contract.postponeGathering, postponeGathering),
     handleStep(recording.amendGathering, (ctx, branch, id, body, { params }) => amend(ctx, services, branch, id, params.amendmentId, body)),
+    handleStep(recording.voidGathering, (ctx, branch, id, { reason }) => voidGathering(ctx, services, branch, id, reason)),
+    handle(recording.previewGatheringCorrection, async (ctx, { node, params, query: { heldOn } }) => {
+      const branch = await getMeetingScope(ctx, node)
+      const gathering = await loadGathering(ctx, branch, params.gatheringId)
+      return heldOn === undefined
+        ? previewVoiding(ctx, services, branch, gathering)
+        : previewDayCorrection(ctx, services, branch, gathering, heldOn)
+    }),
     handle(exemptions.listExemptions, (ctx, { node, query }) => listExemptions(ctx, node, query.year)),
     handleGuarded(
       exemptions.putExemption,

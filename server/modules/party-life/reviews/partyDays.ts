@@ -24,9 +24,10 @@ async function oathsOf(ctx: Context, branch: Node) {
     ctx,
     rows.map(({ gatheringId }) => ({ county: branch.county, gatheringId })),
   )
-  return rows.map((row) => {
-    const gathering = about.get(row.gatheringId)
-    return { ...row, title: gathering?.title ?? '', heldOn: gathering?.heldOn ?? null, version: versionOf(row.note) }
+  return rows.flatMap((row) => {
+    const { title = '', heldOn = null } = about.get(row.gatheringId) ?? {}
+    // A voided gathering has no day.
+    return heldOn === null ? [] : { ...row, title, heldOn, version: versionOf(row.note) }
   })
 }
 

@@ -38,8 +38,11 @@ export async function getReviewDetail(ctx: Context, store: BallotStore, branch: 
   return {
     ...rest,
     organisationName: branch.name,
+    // A voided gathering has no day.
     gathering:
-      gathering === undefined ? null : { id: gathering.id, title: gathering.title, heldOn: gathering.heldOn, kinds: gathering.kinds },
+      gathering === undefined || gathering.heldOn === null
+        ? null
+        : { id: gathering.id, title: gathering.title, heldOn: gathering.heldOn, kinds: gathering.kinds },
     preparation: stepsOf({ on: `${year}-01-01`, at: branch.county }).map((step) => ({
       step,
       doneOn: preparation[step]?.doneOn ?? null,

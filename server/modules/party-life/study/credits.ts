@@ -1,7 +1,7 @@
 /**
  * Study minutes credited to each attendee of a confirmed gathering. They are calculated from the study plan and attendance, never entered.
  */
-import { listConfirmedAttendance } from '#modules/party-life/meetings'
+import { listConfirmedAttendance, recordEventTypes } from '#modules/party-life/meetings'
 import { type Context, insert, type Projection, sql } from '#platform'
 import { creditedStudyMinutes } from '#rules'
 
@@ -59,7 +59,7 @@ const listOtherHomes = (ctx: Context, county: string, ids: readonly string[]) =>
 
 export const studyCreditsProjection: Projection = {
   name: 'study.followGatherings',
-  listens: ['meetings.gathering.confirmed', 'meetings.gathering.amended', 'study.collective.planned'],
+  listens: [...recordEventTypes, 'study.collective.planned'],
   async apply(ctx, events) {
     for (const [county, inCounty] of Map.groupBy(events, (event) => event.county)) {
       const ids = [...new Set(inCounty.map(({ subjectId }) => subjectId))]

@@ -43,6 +43,7 @@ const formatters: Record<string, Formatter> = {
       `${name}确认${g.zh}，应到 ${Number(event.data.expected)} 人，实到 ${Number(event.data.present)} 人`,
       `${english(name)} confirmed ${g.en}: ${Number(event.data.present)} of ${Number(event.data.expected)} attended`,
     ),
+  'meetings.gathering.voided': ({ name }, g) => localized(`${name}撤销${g.zh}的记录`, `${english(name)} voided the minutes of ${g.en}`),
   'meetings.gathering.archived': ({ name }, g) => localized(`${name}归档${g.zh}`, `${english(name)} archived ${g.en}`),
   'members.member.registered': ({ name }) => localized(`${name}登记 1 名党员`, `${english(name)} registered a member`),
   'organisations.organisation.created': ({ name }) => localized(`${name}成立`, `${english(name)} was founded`),

@@ -29,9 +29,11 @@ const treeEvents = new Set(['organisations.organisation.created', 'organisations
 /** Events of gatherings that have not started and so affect no count. */
 const uncountedEvents = new Set(['planned', 'postponed', 'cancelled', 'notified'].map((step) => `meetings.gathering.${step}`))
 
-/** Events that cannot change a gathering's date. Any other event may have changed it. */
+/** Events that keep a gathering's date, or give the former one in `formerDay`. Any other event may have changed it. */
 const sameDayEvents = new Set(
-  ['rollCalled', 'signed', 'confirmed', 'amended', 'archived', 'imported', 'importUndone'].map((step) => `meetings.gathering.${step}`),
+  ['rollCalled', 'signed', 'confirmed', 'amended', 'voided', 'archived', 'imported', 'importUndone'].map(
+    (step) => `meetings.gathering.${step}`,
+  ),
 )
 
 function monthsSince(ctx: Context, day: string): string[] {
@@ -61,9 +63,9 @@ async function findAffectedPeriods(ctx: Context, events: readonly Event[]): Prom
     if (type === checkInEventType || uncountedEvents.has(type) || isCaseEvent(event)) continue
     if (type.startsWith('meetings.')) {
       // An undone import has deleted its gathering.
-      const heldOn = gatherings.get(subjectId)?.heldOn ?? event.data.heldOn
-      const periods = sameDayEvents.has(type) ? days.filter((day) => day === heldOn) : [...days, ...monthsSince(ctx, first)]
-      touch(county, nodeId, ...periods, ...(typeof heldOn === 'string' ? [heldOn.slice(0, 7)] : []))
+      const heldOn = [gatherings.get(subjectId)?.heldOn ?? event.data.heldOn, event.data.formerDay].filter((day) => typeof day === 'string')
+      const periods = sameDayEvents.has(type) ? days.filter((day) => heldOn.includes(day)) : [...days, ...monthsSince(ctx, first)]
+      touch(county, nodeId, ...periods, ...heldOn.map((day) => day.slice(0, 7)))
     } else if (type.startsWith('duties.'))
       touch(
         county,

@@ -3,6 +3,7 @@ import { attendanceStates } from '#contract/party-life/meetings'
 import { amendable } from '#contract/party-life/record'
 import { dayOf, endAt, momentAt, timeOf } from '../../dates.ts'
 import { newId } from '../../device.ts'
+import { useCorrectionPreview } from './CorrectionPreview.tsx'
 import type { Gathering } from './gathering.ts'
 import { useT } from '../../i18n.ts'
 import { type FormState, optionsFrom, type Questions } from '../../questions.ts'
@@ -24,7 +25,7 @@ export interface AmendmentInput {
   what: string
   /** The member's ID, when amending attendance. */
   of: string
-  /** The new value: text, `HH:MM` or an attendance state. */
+  /** The new value: text, a day, `HH:MM` or an attendance state. */
   new: string
   agree: number
   against: number
@@ -42,6 +43,7 @@ function currentValue(gathering: Gathering, what: string, of: string): CurrentVa
     minutes: () => gathering.minutes,
     place: () => gathering.place,
     title: () => gathering.title,
+    heldOn: () => gathering.heldOn ?? '',
     actualStart: () => timeOf(gathering.actualStart ?? gathering.plannedStart),
     actualEnd: () => timeOf(gathering.actualEnd ?? gathering.plannedStart),
     attendance: () => gathering.roster.find(({ memberId }) => memberId === of)?.state ?? '',
@@ -83,10 +85,13 @@ export function useAmendmentForm(gathering: Gathering, { value: typed, change }:
     actualEnd: endAt(day, timeOf(start), typed.new),
   }
   const label = t('shared.amend.new')
+  const isNewDay = field === 'heldOn' && Boolean(typed.new) && typed.new !== current.new
+  const preview = useCorrectionPreview(gathering, isNewDay ? { heldOn: typed.new } : undefined)
   const roster = optionsFrom(gathering.roster.map(({ memberId, name }) => [memberId, name]))
   return {
     /** True while the input equals the current value. */
     isSame: field !== 'attachment' && (['new', 'agree', 'against', 'abstain'] as const).every((name) => typed[name] === current[name]),
+    preview,
     fields: {
       what: {
         type: 'one of',
@@ -113,7 +118,9 @@ export function useAmendmentForm(gathering: Gathering, { value: typed, change }:
             }
           : field === 'actualStart' || field === 'actualEnd'
             ? { type: 'time', label }
-            : { type: 'text', label, longest: 50_000, lines: 4 }),
+            : field === 'heldOn'
+              ? { type: 'day', label, needed: true }
+              : { type: 'text', label, longest: 50_000, lines: 4 }),
       agree: isVotes && { type: 'count', label: t('shared.vote.agree'), short: true, sentAs: 'new' },
       against: isVotes && { type: 'count', label: t('shared.vote.against'), short: true },
       abstain: isVotes && { type: 'count', label: t('shared.vote.abstain'), short: true },

@@ -1,15 +1,17 @@
 /**
- * The form for postponing or cancelling a gathering, or returning its record. It explains the effect and asks for a reason that others will
+ * The form for postponing or cancelling a gathering, or returning or voiding its record. It explains the effect and asks for a reason that others will
  * see.
  */
 import { cancelGathering, postponeGathering } from '#contract/party-life/meetings'
-import { giveRecordBack } from '#contract/party-life/record'
+import { giveRecordBack, voidGathering } from '#contract/party-life/record'
+import { isGatheringConfirmed } from '#rules'
 import { dayOf, shiftedEnd, momentAt, timeOf } from '../../dates.ts'
+import { useCorrectionPreview } from './CorrectionPreview.tsx'
 import { type Gathering, useGatheringMutation } from './gathering.ts'
 import { dynamicKey, useT } from '../../i18n.ts'
 import { type Questions, useFormValues } from '../../questions.ts'
 
-export type ActionWithReason = 'postpone' | 'cancel' | 'giveBack'
+export type ActionWithReason = 'postpone' | 'cancel' | 'giveBack' | 'void'
 
 export function useActionWithReason(gathering: Gathering, action: ActionWithReason) {
   const t = useT()
@@ -32,17 +34,19 @@ export function useActionWithReason(gathering: Gathering, action: ActionWithReas
       }),
     cancel: () => run(cancelGathering, { body: { reason } }),
     giveBack: () => run(giveRecordBack, { body: { reason, version } }),
+    void: () => run(voidGathering, { body: { reason } }),
   }
+  const preview = useCorrectionPreview(gathering, action === 'void' && gathering.may.includes('void') ? {} : undefined)
+  const consequence = action === 'void' ? (isGatheringConfirmed(state) ? 'confirmed' : 'draft') : state === 'PLANNED' ? 'untold' : 'told'
   return {
     ...step,
     answers,
     title: t(`shared.calling.${action}.title`, { recorder }),
-    consequence: t(dynamicKey(`shared.calling.${action}.${state === 'PLANNED' && action !== 'giveBack' ? 'untold' : 'told'}`), {
-      recorder,
-    }),
+    consequence: t(dynamicKey(`shared.calling.${action}.${consequence}`), { recorder }),
+    preview,
     submitLabel: t(`shared.calling.${action}.act`),
     /** Whether the action is irreversible. */
-    danger: action === 'cancel',
+    danger: action === 'cancel' || action === 'void',
     fields: {
       day: action === 'postpone' && { type: 'day', label: t('shared.plan.day'), short: true, sentAs: 'plannedStart', needed: true },
       from: action === 'postpone' && { type: 'time', label: t('shared.plan.from'), short: true },

@@ -5,6 +5,7 @@ import { endSeats } from '#modules/directory/organisations'
 import {
   addJob,
   type Context,
+  joinSentences,
   describeConsequences,
   hashOfMatter,
   type Job,
@@ -30,7 +31,7 @@ import { endBranchOffices } from '../offices.ts'
 import { encryptPersonalNumbers } from '../personalNumbers.ts'
 import { recountBranch } from '../tallies.ts'
 import { entriesOf, isMove, matterOf } from './changes.ts'
-import { joinSentences, summarize } from './effects.ts'
+import { summarize } from './effects.ts'
 import type { Plan } from './plan.ts'
 import { findLostGroupId, followRecord, restoreGroup, stayAt, undoDeparture } from './stays.ts'
 

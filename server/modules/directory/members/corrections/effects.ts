@@ -70,8 +70,3 @@ export const describeOtherEffects = (ctx: Context, plan: Plan): LocalizedText[] 
   ...describeConsequences(ctx, plan.consequences, 'officer'),
   ...plan.followUps,
 ]
-
-export const joinSentences = (sentences: readonly LocalizedText[]): LocalizedText => ({
-  zh: sentences.map(({ zh }) => zh).join(''),
-  en: sentences.map(({ en }) => en).join(' '),
-})

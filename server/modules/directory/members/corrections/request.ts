@@ -1,13 +1,14 @@
 /** Handles a user's request to void or amend a change: access, preview, approval and repeats. */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
-import { type CorrectionPreview, correctMemberChange } from '#contract/directory/memberChanges'
+import { type MemberCorrectionPreview, correctMemberChange } from '#contract/directory/memberChanges'
 import type { BodyOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { findNode } from '#modules/directory/organisations'
 import {
   advisoryLock,
   type Context,
+  joinSentences,
   DomainError,
   domainError,
   hashOfMatter,
@@ -29,7 +30,7 @@ import { parseIdentityNumber } from '../personalNumbers.ts'
 import { assertIdentityNumberFree } from '../uniqueIdentity.ts'
 import { applyCorrection, type Correction } from './apply.ts'
 import { type Change, entriesOf, isMove, matterOf } from './changes.ts'
-import { describeOtherEffects, describeRecordEffects, joinSentences, summarize } from './effects.ts'
+import { describeOtherEffects, describeRecordEffects, summarize } from './effects.ts'
 import { type Plan, planCorrection } from './plan.ts'
 
 type Input = BodyOf<typeof correctMemberChange>
@@ -110,7 +111,7 @@ export async function previewCorrection(
   node: Node,
   changeId: string,
   on: string | undefined,
-): Promise<z.output<typeof CorrectionPreview>> {
+): Promise<z.output<typeof MemberCorrectionPreview>> {
   const memberId = await getMemberIdOfEntry(ctx, node, changeId)
   ctx.audit({ operation: 'members.getMember', county: node.county, subjectId: memberId, rows: 1 })
   const plan = await planCorrection(ctx, services, memberId, withEntry(changeId), on)

@@ -33,7 +33,10 @@ export async function seed(ctx: Context, _services: Services, part?: DemoPart): 
     writing = writeGatherings(ctx, batch, gatherings, hasAttendanceRows)
   }
   await writing
-  if (branches.some(({ id }) => id === village)) await addAmendment(ctx)
+  if (branches.some(({ id }) => id === village)) {
+    await addAmendment(ctx)
+    await addVoidedRecord(ctx)
+  }
 }
 
 /**
@@ -119,4 +122,24 @@ async function addAmendment(ctx: Context): Promise<void> {
     corrected as (update meetings.gathering g set place = '隔界村小广场', version = version + 1 from first where g.county = first.county and g.id = first.id)
     insert into meetings.amendment (county, id, gathering_id, account_id, by_name, field, old, new, reason)
     select county, ${demoId('amendment', village)}::uuid, id, confirmed_account_id, confirmed_name, 'place', place, '隔界村小广场', '当天停电，实际改在小广场进行' from first`)
+}
+
+/** Adds a second copy of a record, which the secretary has voided. */
+async function addVoidedRecord(ctx: Context): Promise<void> {
+  const [id, reason] = [demoId('gathering', 'voided', village), '与当天已确认的记录重复，系网络中断后再次补录。']
+  await ctx.query(sql`
+    with original as (
+      select * from meetings.gathering where organisation_id = ${village} and state = 'ARCHIVED' order by planned_start desc offset 6 limit 1),
+    copy as (
+      insert into meetings.gathering (county, id, organisation_id, path, group_id, title, state, mode, place, planned_start, planned_end, actual_start,
+        actual_end, host_name, recorder_name, confirmed_name, agenda, minutes, cancel_reason, content_hash)
+      select county, ${id}::uuid, organisation_id, path, group_id, title, 'CANCELLED', mode, place, planned_start, planned_end, actual_start,
+        actual_end, host_name, recorder_name, confirmed_name, agenda, minutes, ${reason}, content_hash from original),
+    segments as (
+      insert into meetings.segment (county, id, gathering_id, kind, place, planned_start)
+      select s.county, md5(s.id::text)::uuid, ${id}::uuid, s.kind, s.place, s.planned_start
+      from original g join meetings.segment s on (s.county, s.gathering_id) = (g.county, g.id))
+    insert into meetings.amendment (county, id, gathering_id, at, account_id, by_name, field, old, new, reason)
+    select county, ${demoId('amendment', id)}::uuid, ${id}::uuid, confirmed_at, confirmed_account_id, confirmed_name, 'voided', 'CONFIRMED', '', ${reason}
+    from original`)
 }

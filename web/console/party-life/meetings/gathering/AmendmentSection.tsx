@@ -2,6 +2,7 @@ import { Button } from 'antd'
 import { useState } from 'react'
 import { amendGathering } from '#contract/party-life/record'
 import { initialAmendment, useAmendmentForm } from '../../../../shared/party-life/meetings/amendmentForm.ts'
+import { CorrectionPreview } from '../../../../shared/party-life/meetings/CorrectionPreview.tsx'
 import { type Gathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
@@ -32,13 +33,13 @@ function AmendForm({ gathering, onDone }: { gathering: Gathering; onDone: () => 
   const toast = useToast()
   const [blank] = useState(() => initialAmendment(gathering))
   const draft = useDraft(`amendment.${gathering.id}`, blank)
-  const { fields, isSame, body } = useAmendmentForm(gathering, draft)
+  const { fields, isSame, preview, body } = useAmendmentForm(gathering, draft)
   const amending = useGatheringMutation(gathering)
   return (
     <Form
       draft={draft}
       fields={fields}
-      ready={draft.value.reason.trim() !== '' && !isSame}
+      ready={draft.value.reason.trim() !== '' && !isSame && preview.isReady}
       action={amending}
       onSend={({ id }) => amending.run(amendGathering, { body }, { amendmentId: id })}
       onDone={() => {
@@ -47,6 +48,8 @@ function AmendForm({ gathering, onDone }: { gathering: Gathering; onDone: () => 
       }}
       submitLabel={t('shared.amend.act')}
       onLeave={onDone}
-    />
+    >
+      <CorrectionPreview {...preview} />
+    </Form>
   )
 }

@@ -10,6 +10,8 @@ import { StepReasonForm } from './StepReasonForm.tsx'
 
 const steps = ['plan', 'notify', 'roll', 'record', 'confirm', 'archive'] as const
 
+const actionsWithReason = ['postpone', 'cancel', 'void'] as const
+
 /** Number of completed steps in each state. */
 const completedSteps: Record<Gathering['state'], number> = {
   PLANNED: 1,
@@ -52,7 +54,8 @@ function NextActions({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const toast = useToast()
   const { can, notify, start, takeBack, archive, writesUp, later, busy, problem } = useGatheringActions(gathering)
-  const [calling, setCalling] = useState<'postpone' | 'cancel' | null>(null)
+  const [calling, setCalling] = useState<(typeof actionsWithReason)[number] | null>(null)
+  const offered = actionsWithReason.filter((action) => can(action))
   /** Runs a step and shows a toast, with undo if possible. Errors appear above the buttons. */
   const withToast = (step: () => Promise<unknown>, done: string, undo?: () => void) => () => {
     const then = () => toast(done, undo)
@@ -88,10 +91,10 @@ function NextActions({ gathering }: { gathering: Gathering }) {
         </p>
       )}
       {can('start') && <p className="quiet">{later || t('console.steps.startNote')}</p>}
-      {can('postpone') &&
-        (calling === null ? (
+      {offered.length > 0 &&
+        (calling === null || !can(calling) ? (
           <p className="buttons">
-            {(['postpone', 'cancel'] as const).map((what) => (
+            {offered.map((what) => (
               <button key={what} type="button" className="link" onClick={() => setCalling(what)}>
                 {t(`shared.calling.${what}.title`)}
               </button>

@@ -1,5 +1,6 @@
 import { Button } from 'antd'
 import type { FormEvent } from 'react'
+import { CorrectionPreview } from '../../../../shared/party-life/meetings/CorrectionPreview.tsx'
 import { type ActionWithReason, useActionWithReason } from '../../../../shared/party-life/meetings/useActionWithReason.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
@@ -14,11 +15,14 @@ interface StepReasonFormProps {
   onDone: () => void
 }
 
-/** Postpones or cancels a gathering, or returns its record to the recorder. The people affected see the reason. */
+/** Postpones or cancels a gathering, or returns or voids its record. The people affected see the reason. */
 export function StepReasonForm({ what, gathering, onDone }: StepReasonFormProps) {
   const t = useT()
   const toast = useToast()
-  const { title, consequence, submitLabel, danger, fields, answers, isSame, send, busy, problem } = useActionWithReason(gathering, what)
+  const { title, consequence, preview, submitLabel, danger, fields, answers, isSame, send, busy, problem } = useActionWithReason(
+    gathering,
+    what,
+  )
 
   async function submit(event: FormEvent) {
     event.preventDefault()
@@ -30,12 +34,19 @@ export function StepReasonForm({ what, gathering, onDone }: StepReasonFormProps)
   return (
     <form onSubmit={(event) => void submit(event).catch(() => {})} aria-label={title}>
       <p>{consequence}</p>
+      <CorrectionPreview {...preview} />
       <Fields {...answers} fields={fields} error={(name) => problem?.of(`body.${name}`)} />
       <EditConflict edit={answers} labels={fields} problem={problem}>
         <FormError problem={problem} except={['body.']} />
       </EditConflict>
       <div className="buttons">
-        <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={answers.value.reason.trim() === '' || isSame}>
+        <Button
+          htmlType="submit"
+          type="primary"
+          danger={danger}
+          loading={busy}
+          disabled={answers.value.reason.trim() === '' || isSame || !preview.isReady}
+        >
           {submitLabel}
         </Button>
         <Button onClick={onDone}>{t('console.back')}</Button>

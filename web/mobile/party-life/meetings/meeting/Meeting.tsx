@@ -29,6 +29,7 @@ import { MyAttendanceStatus } from './MyAttendanceStatus.tsx'
 import { Photos } from './Photos.tsx'
 import { isPhoto } from '../../../../shared/party-life/meetings/PhotoGrid.tsx'
 import { Signatures } from './Signing.tsx'
+import { VoidRecord } from './Steps.tsx'
 import { GatheringStateLabel } from './GatheringStateLabel.tsx'
 import { WithGathering } from './WithGathering.tsx'
 import { callForFile } from '../../../../shared/client.ts'
@@ -123,6 +124,7 @@ function MeetingDetail({ gathering }: { gathering: Gathering }) {
       <Signatures gathering={gathering} />
       <Amendments gathering={gathering} />
       <GatheringDocuments gathering={gathering} />
+      <VoidRecord gathering={gathering} />
     </Page>
   )
 }

@@ -1,8 +1,9 @@
-/** Bottom sheets to confirm, cancel, postpone or amend a gathering. Each explains the effect before the user commits. */
-import { useState } from 'react'
+/** Bottom sheets to confirm, cancel, postpone, amend or void a gathering. Each explains the effect before the user commits. */
+import { type ReactElement, useState } from 'react'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { amendGathering, confirmGathering } from '#contract/party-life/record'
 import { initialAmendment, useAmendmentForm } from '../../../../shared/party-life/meetings/amendmentForm.ts'
+import { CorrectionPreview } from '../../../../shared/party-life/meetings/CorrectionPreview.tsx'
 import { type ActionWithReason, useActionWithReason } from '../../../../shared/party-life/meetings/useActionWithReason.ts'
 import { type Gathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
@@ -45,12 +46,19 @@ export function ConfirmRecordSheet({ gathering, onClose }: StepProps) {
   )
 }
 
-/** Cancels or postpones a gathering, or returns its record to the recorder. The reason is sent to the people affected. */
+/** Cancels or postpones a gathering, or returns or voids its record. The reason is sent to the people affected. */
 export function StepWithReasonSheet({ what, gathering, onClose }: StepProps & { what: ActionWithReason }) {
-  const { consequence, isSame, send, fields, ...form } = useActionWithReason(gathering, what)
+  const { consequence, preview, isSame, send, fields, ...form } = useActionWithReason(gathering, what)
   return (
-    <FormSheet {...form} fields={{ ...fields, reason: { ...fields.reason, lines: 2 } }} ready={!isSame} onSend={send} onClose={onClose}>
+    <FormSheet
+      {...form}
+      fields={{ ...fields, reason: { ...fields.reason, lines: 2 } }}
+      ready={!isSame && preview.isReady}
+      onSend={send}
+      onClose={onClose}
+    >
       <p className="lead">{consequence}</p>
+      <CorrectionPreview {...preview} />
     </FormSheet>
   )
 }
@@ -59,7 +67,7 @@ export function StepWithReasonSheet({ what, gathering, onClose }: StepProps & { 
 export function AmendSheet({ gathering, onClose }: StepProps) {
   const t = useT()
   const answers = useFormValues(() => initialAmendment(gathering))
-  const { fields, isSame, body } = useAmendmentForm(gathering, answers)
+  const { fields, isSame, preview, body } = useAmendmentForm(gathering, answers)
   const { run, busy, problem } = useGatheringMutation(gathering)
   return (
     <FormSheet
@@ -67,13 +75,29 @@ export function AmendSheet({ gathering, onClose }: StepProps) {
       answers={answers}
       fields={{ ...fields, reason: { ...fields.reason, lines: 2 } }}
       submitLabel={t('shared.amend.act')}
-      ready={!isSame}
+      ready={!isSame && preview.isReady}
       busy={busy}
       problem={problem}
       onSend={() => run(amendGathering, { body }, { amendmentId: answers.value.id })}
       onClose={onClose}
     >
       <p className="lead">{t('shared.amend.consequence')}</p>
+      <CorrectionPreview {...preview} />
     </FormSheet>
+  )
+}
+
+/** A link, so that it does not compete with the usual steps in the action bar. */
+export function VoidRecord({ gathering }: { gathering: Gathering }): ReactElement | null {
+  const t = useT()
+  const [isOpen, setOpen] = useState(false)
+  if (!gathering.may.includes('void')) return null
+  return (
+    <>
+      <button type="button" className="text" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        {t('shared.calling.void.title')}
+      </button>
+      {isOpen && <StepWithReasonSheet what="void" gathering={gathering} onClose={() => setOpen(false)} />}
+    </>
   )
 }
