@@ -32,6 +32,7 @@ import * as files from './portal/files.ts'
 import * as georeport from './public-services/georeport.ts'
 import * as groups from './directory/groups.ts'
 import * as memberChanges from './directory/memberChanges.ts'
+import * as memberMerges from './directory/memberMerges.ts'
 import * as memberEdits from './directory/memberEdits.ts'
 import * as supervision from './party-life/supervision.ts'
 import * as hosts from './party-life/hosts.ts'
@@ -167,6 +168,7 @@ export const contracts: object[] = [
   groups,
   memberEdits,
   memberChanges,
+  memberMerges,
   admission,
   meetings,
   attendance,

@@ -585,6 +585,17 @@ declare module './platform/db/rows.ts' {
       formerSealed: Buffer | null
       monthOnly: unknown
     }
+    'members.merge': {
+      county: string
+      id: string
+      keptId: string
+      duplicateId: string
+      replaced: unknown
+      byName: string
+      mergedAt: string
+      undoneByName: string | null
+      undoneAt: string | null
+    }
     'members.rest': {
       county: string
       memberId: string

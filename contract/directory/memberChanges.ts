@@ -4,7 +4,7 @@ import { operation } from '../operation.ts'
 import { CorrectionPreview, Day, Id, idParams, line, page, PageQuery, text } from '../schemas.ts'
 import { memberChanges, MemberInput } from './members.ts'
 
-const correctors = {
+export const correctors = {
   ORG_DEPARTMENT: ['own', 'child'],
   COMMITTEE_ADMIN: ['own', 'child'],
   BRANCH_SECRETARY: ['own', 'child'],

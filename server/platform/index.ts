@@ -222,8 +222,10 @@ export {
   type Departures,
   identityReference,
   ownData,
+  type MergeRule,
   personHandledBy,
   personHistory,
+  type PersonMerge,
   type PersonReference,
   personReference,
   postHolder,
@@ -239,5 +241,6 @@ export {
   selectOfferedConsequences,
   undoConsequences,
 } from './references/consequences.ts'
+export { applyMerge, describeMerge, findMergeObstacle, staysOnMerge, undoMerge, withMergeRules } from './references/duplicates.ts'
 export { applyDepartures, endRecordsOfDeceased, isAffectedByDeathSql, listPersonRules } from './references/personRunner.ts'
 export { assertUnchanged, assertVersion, versionOf } from './db/versions.ts'

@@ -271,7 +271,7 @@ test('a participation record follows a lost quorum, a corrected title and day, a
     await testApp.catchUp()
     const { items } = await scenario.secretary.call(listParticipations, { params: { organisationId: scenario.home }, query: { memberId } })
     expect(items).toHaveLength(1)
-    return items[0]
+    return items[0] ?? expect.unreachable()
   }
   const { id: participationId, kinds } = await readRecord()
   expect(kinds).toEqual(['GENERAL_MEETING'])

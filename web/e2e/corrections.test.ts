@@ -1,4 +1,4 @@
-/** Users undo mistakes on the phone and in the console: a death, a dues payment, a meeting, and steps of cases. */
+/** Users undo mistakes on the phone and in the console: a death, a dues payment, a meeting, a double entry, and steps of cases. */
 import { randomUUID } from 'node:crypto'
 import { openMyCase } from '#contract/core/cases'
 import { me } from '#contract/portal/identity'
@@ -15,7 +15,7 @@ import { appointDuesClerks, assessDues, fetchDuesLedger } from '../../server/tes
 import { holdThemeDay } from '../../server/test/drivers/gathering.ts'
 import { registerMembers } from '../../server/test/drivers/membership.ts'
 import { deskOf } from '../../server/test/fixtures/offices.ts'
-import { signInAs, signInByName } from '../../server/test/harness/person.ts'
+import { type Person, signInAs, signInByName } from '../../server/test/harness/person.ts'
 import { a11yViolations, createTestSite, saveScreenshot, type TestSite } from './testSite.ts'
 
 let site: TestSite
@@ -40,6 +40,11 @@ beforeAll(async () => {
 })
 afterEach(() => site.closePages())
 afterAll(() => site.close())
+
+async function approve(approver: Person, words: string) {
+  const { id = '' } = (await approver.call(listAgreements)).others.find(({ about }) => about.zh.includes(words)) ?? {}
+  await approver.call(decideAgreement, { params: { agreementId: id }, body: { agreed: true } })
+}
 
 async function recordDeath(name: string) {
   const [memberId = ''] = await registerMembers(office.secretary, office.branch, 1, { name, branchSince: '2020-01-01' })
@@ -180,10 +185,6 @@ test('a secretary corrects the day of a meeting in the console, and voids its re
   const [recorderId = ''] = await registerMembers(secretary, branch, 1, { name: '普记录', branchSince: daysAgo(5) })
   const recorder = await signInAs(site.app, { role: 'RECORDER', node: branch, memberId: recorderId })
   const params = await holdThemeDay(recorder, secretary, branch)
-  async function approve(words: string) {
-    const { id = '' } = (await admin.call(listAgreements)).others.find(({ about }) => about.zh.includes(words)) ?? {}
-    await admin.call(decideAgreement, { params: { agreementId: id }, body: { agreed: true } })
-  }
   const page = await site.openAs('李阿普', `/console/o/${branch.id}/gatherings/${branch.id}/${params.gatheringId}`, { size: 'console' })
   const section = page.getByRole('region', { name: '更正', exact: true })
   await section.getByRole('button').click()
@@ -196,7 +197,7 @@ test('a secretary corrects the day of a meeting in the console, and voids its re
   expect(await a11yViolations(page)).toEqual([])
   await section.getByRole('button', { name: '提交更正' }).click()
   await section.getByText('已提交').waitFor()
-  await approve('补录时选错了日期')
+  await approve(admin, '补录时选错了日期')
   expect((await secretary.call(getGathering, { params })).heldOn).toBe(daysAgo(10))
 
   const phone = await site.openAs('李阿普', `/meetings/${branch.id}/${params.gatheringId}`)
@@ -208,8 +209,42 @@ test('a secretary corrects the day of a meeting in the console, and voids its re
   expect(await a11yViolations(phone)).toEqual([])
   await sheet.getByRole('button', { name: '提交撤销' }).click()
   await sheet.getByText('已提交').waitFor()
-  await approve('与已有记录重复')
+  await approve(admin, '与已有记录重复')
   await page.reload()
   await page.getByRole('list', { name: '更正' }).getByText('已撤销').waitFor()
   await saveScreenshot(page, 'corrections-console-meeting-voided')
+})
+
+test('a secretary compares two records of one member and merges them, and then undoes it', async () => {
+  const { secretary, branch, admin } = office
+  const [keptId = ''] = await registerMembers(secretary, branch, 1, { name: '白文忠', branchSince: '2019-03-01' })
+  const [duplicateId = ''] = await registerMembers(secretary, branch, 1, { name: '白文中', branchSince: '2024-07-01' })
+  const page = await site.openAs('李阿普', `/console/o/${branch.id}/members?member=${branch.id}~${duplicateId}`, { size: 'console' })
+  await page.getByRole('button', { name: '合并重复记录' }).click()
+  const section = page.getByRole('region', { name: '合并重复记录' })
+  await section.getByLabel('搜索另一条记录的姓名').fill('白文')
+  await section
+    .getByRole('row', { name: /白文忠/ })
+    .getByRole('button', { name: '选择' })
+    .click()
+  await section.getByRole('row', { name: /^姓名 ?不一致/ }).waitFor()
+  await section.getByText('保留的一条信息不变').waitFor()
+  await section.getByLabel('原因').fill('换届时按旧名册重复登记')
+  await saveScreenshot(page, 'corrections-console-merge')
+  expect(await a11yViolations(page)).toEqual([])
+  await section.getByRole('button', { name: '提交复核' }).click()
+  await section.getByText('已提交').waitFor()
+  await approve(admin, '换届时按旧名册重复登记')
+  const stageOf = async (memberId: string) => (await secretary.call(getMember, { params: { organisationId: branch.id, memberId } })).stage
+  expect([await stageOf(keptId), await stageOf(duplicateId)]).toEqual(['FULL', 'FORMER'])
+
+  await page.goto(`${site.url}/console/o/${branch.id}/members?member=${branch.id}~${keptId}`)
+  await page.getByRole('button', { name: '撤销合并' }).click()
+  const form = page.getByRole('form', { name: '撤销合并' })
+  await form.getByLabel('原因').fill('经核对档案，确为两人')
+  await saveScreenshot(page, 'corrections-console-merge-undo')
+  await form.getByRole('button', { name: '提交复核' }).click()
+  await page.getByText('已提交').waitFor()
+  await approve(admin, '经核对档案')
+  expect(await stageOf(duplicateId)).toBe('FULL')
 })

@@ -1,8 +1,9 @@
-/** What a column does when the person whom it points at leaves a node, dies or is erased. CONTRIBUTING.md shows how to declare one. */
+/** What a column does when the person whom it points at leaves a node, dies, is erased or is merged. CONTRIBUTING.md shows how to declare one. */
 import type { Permission } from '#contract/roles'
 import type { Context } from '../db/context.ts'
 import type { RawBuilder } from '../db/database.ts'
 import type { Task } from '../operations/tasks.ts'
+import type { LocalizedText } from '../runtime/errors.ts'
 
 /** Subjects whose records have changed. Not all of them have left. */
 export interface Departures {
@@ -67,12 +68,46 @@ export interface ErasureRule {
 
 export type PersonRule = DepartureRule | DeathRule | ErasureRule
 
+/** Two records of one person. */
+export interface PersonMerge {
+  county: string
+  id: string
+  keptId: string
+  duplicateId: string
+}
+
+/** A request cannot write most of a person's rows, so a job moves them. Rows that other work reads at once move in the request. */
+export type MergePhase = 'request' | 'job'
+
+export type MergeRule =
+  | {
+      policy: 'follow'
+      /** SQL: does row `o` of the record that stays say the same as the duplicate's row `t`? Such a row stays, so that it counts once. */
+      isSame?: RawBuilder<boolean>
+      /** Words the number of rows for the preview. A request must be able to read them. */
+      describe?: (count: number) => LocalizedText
+      /** Default: `job`. */
+      phase?: MergePhase
+    }
+  /** @param isLive SQL condition on the duplicate's row `t` */
+  | { policy: 'block'; isLive: RawBuilder<boolean>; obstacle: LocalizedText }
+  | {
+      policy: 'custom'
+      phase: MergePhase
+      describe: (ctx: Context, merge: PersonMerge) => Promise<LocalizedText[]>
+      run?: (ctx: Context, merge: PersonMerge) => Promise<unknown>
+      undo: (ctx: Context, merge: PersonMerge) => Promise<unknown>
+    }
+  | { policy: 'stay'; reason: string }
+
 export interface PersonReference {
   /** `person` is the id of a subject, a person record or an account. `identity` is the keyed hash of an identity number. */
   to: 'person' | 'identity'
   rules: readonly PersonRule[]
   /** Why it needs no rule. */
   reason?: string
+  /** Required of every column named `member_id`. */
+  onMerge?: readonly MergeRule[]
 }
 
 /** The id of a subject, person record or account, with what happens to the row. */

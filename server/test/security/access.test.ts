@@ -265,6 +265,7 @@ function buildPathParams(operation: Operation, organisationId: string, of: Recor
     provider: 'WECOM',
     merchantId: '1900000109',
     ...of,
+    ...(of !== undefined && { duplicateId: of.memberId }),
     ...(operation.id.startsWith('registers.') && of !== undefined ? { entryId: of.itemId } : {}),
     ...(operation.id === 'reporting.getReplies' && of !== undefined ? { requestId: of.ownRequestId } : {}),
   }

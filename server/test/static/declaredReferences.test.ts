@@ -42,6 +42,15 @@ test('every column that points at a member, a person or an account is declared',
   expect(found.filter(({ name }) => !references.includes(name))).toEqual([])
 })
 
+test('every column that holds a member says what happens when two records of that member are merged', () => {
+  const declared = [...tables, ...modules.flatMap((module) => module.references ?? [])].flatMap(({ table, references: own = {} }) =>
+    'onMerge' in (own['member_id'] ?? {}) ? [`${table}.member_id`] : [],
+  )
+  const found = columns.filter((column) => column.endsWith('.member_id'))
+  expect(found.length).toBeGreaterThan(35)
+  expect(found.filter((column) => !declared.includes(column))).toEqual([])
+})
+
 test('every column that points at an area is declared', () => {
   const found = columns.filter((column) => column.endsWith('area_code'))
   expect(found.length).toBeGreaterThan(15)

@@ -3,7 +3,7 @@ import { assessmentStates, bands, sessionStates } from '#contract/appraisal/asse
 import { appealStates, mendingStates } from '#contract/appraisal/results'
 import { sessionSteps } from '#contract/appraisal/sessions'
 import { conflictGrounds, expertStates } from '#contract/appraisal/panels'
-import { type TableDefinition, nodeHistory, personHistory, postHolder, personHandledBy, areaHistory } from '#platform'
+import { type TableDefinition, nodeHistory, personHistory, postHolder, personHandledBy, areaHistory, staysOnMerge } from '#platform'
 import { appraisedMemberReference } from './departures.ts'
 import { sessionUnitReference } from './panels/voidSessions.ts'
 
@@ -29,7 +29,7 @@ export const tables: TableDefinition[] = [
     table: 'assessments.expert',
     ...byCounty,
     values: { state: expertStates },
-    references: { account_id: postHolder, member_id: postHolder },
+    references: { account_id: postHolder, member_id: staysOnMerge(postHolder, 'an invitation to one account') },
   },
   {
     table: 'assessments.conflict',
@@ -58,12 +58,12 @@ export const tables: TableDefinition[] = [
     table: 'assessments.secretary',
     ...byCounty,
     values: { band: bands },
-    references: { member_id: appraisedMemberReference, area_code: areaHistory },
+    references: { member_id: staysOnMerge(appraisedMemberReference, 'a duplicate with a seat is not merged'), area_code: areaHistory },
   },
   {
     table: 'assessments.voter',
     ...byCounty,
-    references: { member_id: personHandledBy('the rule for assessments.secretary also removes voters') },
+    references: { member_id: staysOnMerge(personHandledBy('the rule for assessments.secretary also removes voters'), 'a secret ballot') },
   },
   { table: 'assessments.finding', ...byCounty, references: { account_id: personHistory } },
   { table: 'assessments.result', ...byCounty, references: { account_id: personHistory } },

@@ -1,5 +1,5 @@
-/** Corrected member names. Entries never change, so the current name is kept in `cases.concerned` and applied when a case is read. */
-import { createMemberNamesProjection } from '#modules/directory/members'
+/** Corrected names and merged records of members. Entries never change, so the current ones are kept in `cases.concerned` and applied when a case is read. */
+import { createMemberNamesProjection, mergedIdsSql } from '#modules/directory/members'
 import { type Context, sql } from '#platform'
 import { getMemberAnswers, type Member } from '#procedures'
 import type { EntryRow } from './storage/packed.ts'
@@ -18,8 +18,12 @@ export async function correctMemberNames(
 ): Promise<{ entries: EntryRow[]; formerNames: string[] }> {
   const entered = rows.flatMap(({ answers }) => getMemberAnswers(answers).map(([, member]) => member))
   if (entered.length === 0) return { entries: rows, formerNames: [] }
-  const current = await ctx.query(sql<Member>`select member_id, name from cases.concerned where county = ${county} and case_id = ${id}`)
-  const correct = (member: Member): Member => current.find(({ memberId }) => memberId === member.memberId) ?? member
+  const current = await ctx.query(sql<Member & { mergedIds: string[] }>`
+    select member_id, name, ${mergedIdsSql(sql`c.member_id`)} as merged_ids from cases.concerned c where county = ${county} and case_id = ${id}`)
+  function correct(member: Member): Member {
+    const found = current.find(({ memberId, mergedIds }) => memberId === member.memberId || mergedIds.includes(member.memberId))
+    return found === undefined ? member : { memberId: found.memberId, name: found.name }
+  }
   return {
     entries: rows.map((row) => {
       const corrected = getMemberAnswers(row.answers).map(([field, member]) => [field, correct(member)] as const)

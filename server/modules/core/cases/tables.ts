@@ -7,6 +7,7 @@ import {
   postHolder,
   personHandledBy,
   areaHistory,
+  withMergeRules,
 } from '#platform'
 import { readCaseFiles } from './storage/fileHolds.ts'
 import { officeReference } from './workflow/mergers.ts'
@@ -41,7 +42,10 @@ export const tables: TableDefinition[] = [
     references: {
       node_id: officeReference,
       stands_in_for: nodeHistory,
-      person_id: personHandledBy('the rules for cases.case find the case through it'),
+      person_id: withMergeRules(personHandledBy('the rules for cases.case find the case through it'), {
+        policy: 'follow',
+        phase: 'request',
+      }),
       hands: personHistory,
     },
   },
@@ -71,6 +75,13 @@ export const tables: TableDefinition[] = [
       { column: 'identity_sealed', hash: { column: 'identity_hash', kind: 'identity' } },
       { column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } },
     ],
-    references: { member_id: namedMemberReference, identity_hash: personHandledBy('the rules for cases.case find the case through it') },
+    references: {
+      member_id: withMergeRules(namedMemberReference, {
+        policy: 'follow',
+        phase: 'request',
+        describe: (count) => ({ zh: `并入${count}件党务事项。`, en: `Party cases (${count}) are added.` }),
+      }),
+      identity_hash: personHandledBy('the rules for cases.case find the case through it'),
+    },
   },
 ]

@@ -2,6 +2,7 @@
 import { ineligibleHoldersHook, memberCountsHook, memberNamesHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import { memberIdsHook } from '#modules/directory/persons'
+import { followMergeJob } from './duplicates/merge.ts'
 import { undoConsequencesJob } from './corrections/apply.ts'
 import { endedSeatsHook } from './offices.ts'
 import { postReference } from './references.ts'
@@ -64,6 +65,7 @@ export {
   getMemberPhone,
   listRostersInScope,
 } from './bulkRead.ts'
+export { mergedIdsSql } from './duplicates/rows.ts'
 export { createMemberNamesProjection } from './nameCopies.ts'
 export { nameDots } from './list.ts'
 export { namesOf as memberNamesOf, ownCounties } from './read.ts'
@@ -89,13 +91,14 @@ export const members: Module = {
     ineligibleHoldersHook.implement(listIneligibleHolders),
     endedSeatsHook,
   ],
-  jobs: (services) => [undoConsequencesJob(services)],
+  jobs: (services) => [undoConsequencesJob(services), followMergeJob],
   measures,
   references: [{ table: 'platform.post', references: { node_id: postReference } }],
   projections: [missingSecretaryProjection, seatNamesProjection, departuresProjection],
   backfills: [deathsBackfill],
   seed: lazySeed(async () => (await import('./demo/seed.ts')).seed),
   seedPart: lazySeed(async () => (await import('./demo/seed.ts')).seed),
+  seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),
 }
 
 export * from './deprecated.ts'

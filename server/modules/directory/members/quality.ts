@@ -53,8 +53,8 @@ export const qualityRules: readonly QualityRule[] = [
       kind: 'DUPLICATE',
       label: { zh: '本县有姓名和出生日期相同的党员', en: 'Same name and birthday as another member in the county' },
       remedy: {
-        zh: '请核对身份证号。重复登记的，撤销其中一条的“登记入册”；确为两人的，选择“核实无误”。',
-        en: 'Check the identity number. Void the registration of a double entry, or confirm that they are two people.',
+        zh: '请核对身份证号。重复登记的，点“合并重复记录”，分属两个支部的由共同上级办理；确为两人的，选择“核实无误”。',
+        en: 'Check the identity number. Merge a double entry, or confirm that they are two people. A common superior merges records of two branches.',
       },
     },
     hasTwin,

@@ -1,9 +1,13 @@
 import { listGroups, putGroup } from '#contract/directory/groups'
 import { correctMemberChange, listMemberChanges, previewMemberCorrection } from '#contract/directory/memberChanges'
+import * as merges from '#contract/directory/memberMerges'
 import { applyMemberEdits, previewMemberEdits } from '#contract/directory/memberEdits'
 import * as contract from '#contract/directory/members'
 import { rateLimit, handle, type RouteHandler, handleAuditedRead, type Services } from '#platform'
 import { applyEdits, previewEdits } from './bulk/edit.ts'
+import { mergeDuplicate, previewMerge } from './duplicates/merge.ts'
+import { getMerge, getRecord, listMerges } from './duplicates/rows.ts'
+import { undoDuplicateMerge } from './duplicates/undo.ts'
 import { correctMemberStatus } from './correct.ts'
 import { listChanges } from './corrections/list.ts'
 import { correctChange, previewCorrection } from './corrections/request.ts'
@@ -47,6 +51,18 @@ export function routes(services: Services): RouteHandler[] {
     handleAuditedRead(listMemberChanges, services, (ctx, { node, query }) => listChanges(ctx, node, query), countMembers),
     handle(previewMemberCorrection, (ctx, { node, params, query }) => previewCorrection(ctx, services, node, params.changeId, query.on)),
     handle(correctMemberChange, (ctx, { node, params, body }) => correctChange(ctx, services, node, params, body)),
+    handle(merges.listMemberMerges, async (ctx, { node, params }) => ({
+      items: await listMerges(ctx, (await getRecord(ctx, node, params.memberId)).id),
+    })),
+    handle(merges.previewMemberMerge, (ctx, { node, params }) => previewMerge(ctx, services, node, params)),
+    handle(merges.mergeMembers, async (ctx, { node, params, body }) => {
+      await mergeDuplicate(ctx, services, node, params, body)
+      return getMerge(ctx, params.mergeId)
+    }),
+    handle(merges.undoMemberMerge, async (ctx, { node, params, body }) => {
+      await undoDuplicateMerge(ctx, services, node, params, body.reason)
+      return getMerge(ctx, params.mergeId)
+    }),
     handle(contract.revealIdentity, async (ctx, { node, params }) => {
       const { identity, phone } = await readNumbers(ctx, node, params.memberId, contract.revealIdentity.id)
       return { identityNumber: secrets.open(identity), phone: decryptPhone(phone) }

@@ -1,5 +1,14 @@
 import { memberChanges, contacts, genders, memberships, mobilities, stages } from '#contract/directory/members'
-import { type TableDefinition, nodeDerived, nodeHistory, personHandledBy, personHistory } from '#platform'
+import {
+  type TableDefinition,
+  nodeDerived,
+  nodeHistory,
+  personHandledBy,
+  personHistory,
+  staysOnMerge,
+  withMergeRules,
+  sql,
+} from '#platform'
 import { branchReference, groupReference } from './references.ts'
 import { identityNumberReference } from './deaths.ts'
 
@@ -30,22 +39,52 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'ids only, read together with members.member',
-    references: { organisation_id: nodeHistory, group_id: nodeHistory, member_id: personHandledBy('written by the departure itself') },
+    references: {
+      organisation_id: nodeHistory,
+      group_id: nodeHistory,
+      member_id: staysOnMerge(personHandledBy('written by the departure itself'), 'voided with the registration'),
+    },
   },
   {
     table: 'members.change',
     placement: 'distributed',
     by: 'county',
     values: { kind: memberChanges },
-    references: { organisation_id: nodeHistory, other_id: nodeHistory, member_id: personHandledBy('written by the departure itself') },
+    references: {
+      organisation_id: nodeHistory,
+      other_id: nodeHistory,
+      member_id: staysOnMerge(personHandledBy('written by the departure itself'), 'voided with the registration'),
+    },
   },
   {
     table: 'members.voided_change',
     placement: 'distributed',
     by: 'county',
-    references: { organisation_id: nodeHistory, other_id: nodeHistory, member_id: personHistory },
+    references: {
+      organisation_id: nodeHistory,
+      other_id: nodeHistory,
+      member_id: staysOnMerge(personHistory, 'voided with the registration'),
+    },
   },
-  { table: 'members.rest', placement: 'distributed', by: 'county', references: { member_id: personHistory } },
+  {
+    table: 'members.merge',
+    placement: 'distributed',
+    by: 'county',
+    open: 'ids, days and officers’ names, read together with members.member',
+    references: { kept_id: personHistory, duplicate_id: personHistory },
+  },
+  {
+    table: 'members.rest',
+    placement: 'distributed',
+    by: 'county',
+    references: {
+      member_id: withMergeRules(personHistory, {
+        policy: 'block',
+        isLive: sql`t.until_day >= platform.today()`,
+        obstacle: { zh: '表决权已被中止。', en: 'Its voting rights are suspended.' },
+      }),
+    },
+  },
   {
     table: 'members.tally',
     master: 'extranet',

@@ -14,6 +14,8 @@ import {
   sql,
   personHistory,
   personHandledBy,
+  staysOnMerge,
+  withMergeRules,
 } from '#platform'
 import { classHooks } from './classes/classHooks.ts'
 import { enrolmentHooks } from './classes/enrolmentHooks.ts'
@@ -46,16 +48,29 @@ export const training: Module = {
       values: { mode: lessonModes },
       references: { organisation_id: withClass },
     },
-    { table: 'training.attendance', placement: 'local', values: { state: lessonAttendances }, references: { member_id: personHistory } },
+    {
+      table: 'training.attendance',
+      placement: 'local',
+      values: { state: lessonAttendances },
+      references: { member_id: withMergeRules(personHistory, { policy: 'follow', isSame: sql`o.lesson_id = t.lesson_id` }) },
+    },
     { table: 'training.exam', placement: 'local', open: 'no persons and no keys', references: { organisation_id: withClass } },
-    { table: 'training.attempt', placement: 'local', references: { member_id: personHistory } },
+    {
+      table: 'training.attempt',
+      placement: 'local',
+      references: { member_id: withMergeRules(personHistory, { policy: 'follow', isSame: sql`o.class_id = t.class_id` }) },
+    },
     { table: 'training.feedback', placement: 'local', open: 'totals without names; written by learners' },
-    { table: 'training.respondent', placement: 'local', references: { member_id: personHistory } },
+    {
+      table: 'training.respondent',
+      placement: 'local',
+      references: { member_id: withMergeRules(personHistory, { policy: 'follow', isSame: sql`o.class_id = t.class_id` }) },
+    },
     {
       table: 'training.need',
       placement: 'local',
       values: { kind: needKinds },
-      references: { member_id: personHandledBy('read together with the current roster') },
+      references: { member_id: staysOnMerge(personHandledBy('read together with the current roster'), 'computed again') },
     },
     {
       table: 'training.computation',

@@ -1,6 +1,6 @@
 import { ages, paperClasses } from '#contract/intranet/dossier'
 import { factKinds, levels, openingKinds, purposes, sexes, unitKinds } from '#contract/intranet/personnel'
-import { type TableDefinition, nodeHistory, personHandledBy, personHistory, postHolder, areaHistory } from '#platform'
+import { type TableDefinition, nodeHistory, personHandledBy, personHistory, postHolder, areaHistory, staysOnMerge } from '#platform'
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
@@ -12,7 +12,10 @@ export const tables: TableDefinition[] = [
     sealed: [{ column: 'identity_sealed', hash: { column: 'identity_hash', kind: 'identity' } }],
     references: {
       node_id: nodeHistory,
-      member_id: personHandledBy('a cadre file has its own procedures, and does not depend on the membership'),
+      member_id: staysOnMerge(
+        personHandledBy('a cadre file has its own procedures, and does not depend on the membership'),
+        'records are merged on the extranet',
+      ),
       identity_hash: personHandledBy('a cadre file has its own procedures, and does not depend on the membership'),
     },
   },
@@ -43,7 +46,10 @@ export const tables: TableDefinition[] = [
     ...byCounty,
     references: {
       node_id: nodeHistory,
-      member_id: personHandledBy('a cadre file has its own procedures, and does not depend on the membership'),
+      member_id: staysOnMerge(
+        personHandledBy('a cadre file has its own procedures, and does not depend on the membership'),
+        'records are merged on the extranet',
+      ),
     },
   },
   { table: 'cadres.saved_search', ...byCounty, references: { node_id: nodeHistory } },

@@ -1,4 +1,4 @@
-import { type TableDefinition, nodeHandledBy, nodeHistory, personHandledBy } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory, personHandledBy, withMergeRules, sql } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -11,7 +11,15 @@ export const tables: TableDefinition[] = [
     open: 'ids only, read together with the case and counted for quotas',
     references: {
       organisation_id: nodeHandledBy('follows its member, whom a merger transfers'),
-      member_id: personHandledBy('admission.follow ends or copies the case'),
+      member_id: withMergeRules(
+        personHandledBy('admission.follow ends or copies the case'),
+        {
+          policy: 'block',
+          isLive: sql`t.closed_on is null`,
+          obstacle: { zh: '有未办结的发展党员事项，请先办结或终止。', en: 'It has an open admission. Complete or end it first.' },
+        },
+        { policy: 'follow' },
+      ),
     },
   },
   // Numbered application booklets (入党志愿书).
@@ -20,7 +28,10 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'numbers and ids only',
-    references: { organisation_id: nodeHistory, member_id: personHandledBy('admission.follow ends or copies the case') },
+    references: {
+      organisation_id: nodeHistory,
+      member_id: withMergeRules(personHandledBy('admission.follow ends or copies the case'), { policy: 'follow' }),
+    },
   },
   { table: 'admission.quota', placement: 'distributed', by: 'county', open: 'no persons', references: { organisation_id: nodeHistory } },
 ]

@@ -56,8 +56,8 @@ export async function findPaymentsOfMember(ctx: Context, memberId: string): Prom
   const paid = await ctx.find(sql`select from dues.entry where member_id = ${memberId} group by kind having sum(fen) <> 0`)
   if (paid === undefined) return undefined
   return {
-    zh: '本条党员信息下有交费记录。重复登记的，请撤销没有交费记录的一条，或先冲销交费并补记到保留的一条。',
-    en: 'This record has dues payments. For a double entry, void the record without any, or first rebook the payments to the one that stays.',
+    zh: '本条党员信息下有交费记录。重复登记的，请在办公端的党员信息中点“合并重复记录”；其他情形请先冲销交费。',
+    en: 'This record has dues payments. For a double entry, use “Merge duplicate” in the console. Otherwise reverse the payments first.',
   }
 }
 

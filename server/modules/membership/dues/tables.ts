@@ -1,5 +1,15 @@
 import { entryKinds, uses, ways } from '#contract/membership/dues'
-import { type TableDefinition, nodeHistory, nodePath, nodeReference, personHandledBy, personHistory, postHolder } from '#platform'
+import {
+  type TableDefinition,
+  nodeHistory,
+  nodePath,
+  nodeReference,
+  personHandledBy,
+  personHistory,
+  postHolder,
+  withMergeRules,
+} from '#platform'
+import { assessmentMergeRule, entryMergeRules, paidUntilMergeRule } from './duplicates.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -16,7 +26,10 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     sealed: [{ column: 'sealed' }],
-    references: { member_id: personHandledBy('read together with the current roster'), branch_id: nodeHistory },
+    references: {
+      member_id: withMergeRules(personHandledBy('read together with the current roster'), assessmentMergeRule),
+      branch_id: nodeHistory,
+    },
   },
   {
     table: 'dues.entry',
@@ -27,17 +40,22 @@ export const tables: TableDefinition[] = [
       organisation_id: nodeReference({ on: ['merged'], policy: 'follow', path: 'path' }),
       other_id: nodeReference({ on: ['merged'], policy: 'follow', path: 'other_path' }),
       other_path: nodePath,
-      member_id: personHistory,
+      member_id: withMergeRules(personHistory, ...entryMergeRules),
       account_id: personHistory,
     },
   },
-  { table: 'dues.letter', placement: 'distributed', by: 'county', references: { member_id: personHistory } },
+  {
+    table: 'dues.letter',
+    placement: 'distributed',
+    by: 'county',
+    references: { member_id: withMergeRules(personHistory, paidUntilMergeRule) },
+  },
   {
     table: 'dues.opening',
     placement: 'distributed',
     by: 'county',
     sealed: [{ column: 'sealed' }],
-    references: { member_id: personHistory },
+    references: { member_id: withMergeRules(personHistory, paidUntilMergeRule) },
   },
   {
     table: 'dues.order',
@@ -45,7 +63,7 @@ export const tables: TableDefinition[] = [
     by: 'county',
     references: {
       organisation_id: nodeReference({ on: ['merged'], policy: 'follow', path: 'path' }),
-      member_id: personHandledBy('a payment under way must still be booked'),
+      member_id: withMergeRules(personHandledBy('a payment under way must still be booked'), { policy: 'follow' }),
       account_id: personHandledBy('a payment under way must still be booked'),
     },
   },

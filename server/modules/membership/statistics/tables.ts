@@ -1,4 +1,4 @@
-import { type TableDefinition, nodeDerived, nodeHistory, pastPath, personHistory } from '#platform'
+import { type TableDefinition, nodeDerived, nodeHistory, pastPath, personHistory, staysOnMerge } from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -14,7 +14,7 @@ export const tables: TableDefinition[] = [
     table: 'statistics.person',
     placement: 'distributed',
     by: 'county',
-    references: { organisation_id: nodeHistory, member_id: personHistory },
+    references: { organisation_id: nodeHistory, member_id: staysOnMerge(personHistory, 'a locked year') },
   },
   { table: 'statistics.count', placement: 'distributed', by: 'county', open: 'no persons', references: { organisation_id: nodeDerived } },
   {

@@ -1,4 +1,4 @@
-import { type TableDefinition, nodePath, sql, personHandledBy } from '#platform'
+import { type TableDefinition, nodePath, sql, personHandledBy, withMergeRules } from '#platform'
 import { newBranchReference } from './projections.ts'
 
 // `open` gives the reason why a table needs no row-level security.
@@ -13,7 +13,11 @@ export const tables: TableDefinition[] = [
       branch_id: newBranchReference,
       to_path: nodePath,
       from_path: { to: 'path', rules: [{ on: ['merged'], policy: 'follow', isLive: () => sql`t.is_open` }] },
-      member_id: personHandledBy('transfers.followOthers ends the transfer'),
+      member_id: withMergeRules(personHandledBy('transfers.followOthers ends the transfer'), {
+        policy: 'block',
+        isLive: sql`t.is_open`,
+        obstacle: { zh: '正在转接组织关系，请先办结或撤回。', en: 'It has an open transfer. Complete or withdraw it first.' },
+      }),
     },
   },
 ]

@@ -11,6 +11,8 @@ import {
   areaHistory,
   personHandledBy,
   personHistory,
+  staysOnMerge,
+  withMergeRules,
 } from '#platform'
 import { floatActions, floatStates } from '#rules'
 import { guestBranchReference, hostReference } from './references.ts'
@@ -35,7 +37,11 @@ export const tables: TableDefinition[] = [
       branch_path: nodePath,
       group_id: nodeHandledBy('a group with guests cannot end'),
       area_code: areaHistory,
-      member_id: floatingMember,
+      member_id: withMergeRules(floatingMember, {
+        policy: 'block',
+        isLive: sql`t.state not in ('RETURNED', 'CLOSED')`,
+        obstacle: { zh: '已登记为流动党员，请先办理返回。', en: 'It is registered as floating. End that registration first.' },
+      }),
       contact_id: contactReference,
       hands: personHistory,
     },
@@ -51,7 +57,11 @@ export const tables: TableDefinition[] = [
   {
     ...distributedByCounty('floating.pass'),
     values: { state: passStates },
-    references: { issuer_id: nodeHistory, co_signed_id: nodeHistory, member_id: floatingMember },
+    references: {
+      issuer_id: nodeHistory,
+      co_signed_id: nodeHistory,
+      member_id: staysOnMerge(floatingMember, 'belongs to an ended registration'),
+    },
   },
   {
     ...distributedByCounty('floating.copy'),
@@ -61,9 +71,17 @@ export const tables: TableDefinition[] = [
   {
     ...distributedByCounty('floating.participation'),
     values: { attendance: participationStates, outcome: disputeOutcomes },
-    references: { organisation_id: withMember, host_id: nodeHistory, host_path: nodePath, member_id: personHistory },
+    references: {
+      organisation_id: withMember,
+      host_id: nodeHistory,
+      host_path: nodePath,
+      member_id: staysOnMerge(personHistory, 'belongs to an ended registration'),
+    },
   },
-  { ...distributedByCounty('floating.door_check'), references: { organisation_id: nodeHistory, member_id: personHistory } },
+  {
+    ...distributedByCounty('floating.door_check'),
+    references: { organisation_id: nodeHistory, member_id: staysOnMerge(personHistory, 'belongs to an ended registration') },
+  },
   distributedByCounty('floating.opinion'),
   {
     ...distributedByCounty('floating.host_place'),

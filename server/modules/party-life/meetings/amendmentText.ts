@@ -5,7 +5,7 @@ import type { LocalizedText } from '#platform'
 import { formatDayWithYear, type GatheringState, lowerFirstLetter } from '#rules'
 import type { Roster, StoredGathering } from './read.ts'
 
-type Field = (typeof amendable)[number] | 'voided'
+type Field = (typeof amendable)[number] | 'voided' | 'record'
 type Attendance = (typeof attendanceStates)[number]
 
 const timeFormat = new Intl.DateTimeFormat('zh-CN', { timeZone: 'Asia/Shanghai', hour: '2-digit', minute: '2-digit', hour12: false })
@@ -25,6 +25,7 @@ function formatValue(field: Field, value: string): LocalizedText {
     return value === 'EXPECTED' ? { zh: '未登记', en: 'not marked' } : lowerFirstLetter(attendanceStates.words[value as Attendance])
   if (field === 'voided')
     return value === '' ? { zh: '已撤销', en: 'voided' } : lowerFirstLetter(gatheringStates.words[value as GatheringState])
+  if (field === 'record') return value === 'MERGED' ? { zh: '合并为一条', en: 'merged' } : { zh: '分列两条', en: 'two records' }
   if (field === 'heldOn') return formatDayWithYear(value)
   if (field === 'actualStart' || field === 'actualEnd') return untranslated(timeFormat.format(new Date(value)))
   if (field === 'attachment') return value === '' ? { zh: '已删除', en: 'removed' } : { zh: `附件${value}`, en: `attachment ${value}` }
@@ -52,6 +53,7 @@ export function formatAmendment(
     place: { zh: '地点', en: 'place' },
     minutes: { zh: '会议记录', en: 'minutes' },
     voided: { zh: '记录状态', en: 'status' },
+    record: { zh: `${nameOf}的党员信息`, en: `member record of ${nameOf}` },
     heldOn: { zh: '会议日期', en: 'day' },
     actualStart: { zh: '开始时间', en: 'start' },
     actualEnd: { zh: '结束时间', en: 'end' },

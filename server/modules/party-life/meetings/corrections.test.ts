@@ -65,7 +65,7 @@ async function readFigures({ node, secretary }: Branch) {
   const duties = (await secretary.call(listDuties, { params, query: { limit: 200 } })).items
   return {
     months: (await secretary.call(getOverview, { params })).series,
-    duties: duties.map(({ ruleId, period, state, metOn }) => ({ ruleId, period, state, metOn })),
+    duties: duties.map(({ ruleId, period, state, done }) => ({ ruleId, period, state, done })),
     study: await testApp.inside((ctx) =>
       ctx.query(sql`select held_on, sum(minutes)::int as minutes from study.learned where organisation_id = ${node.id} group by 1`),
     ),

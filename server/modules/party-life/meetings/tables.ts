@@ -9,7 +9,8 @@ import {
   segmentKinds,
   signers,
 } from '#contract/party-life/meetings'
-import { type TableDefinition, nodeHandledBy, nodeHistory, personHistory } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory, personHistory, withMergeRules, sql } from '#platform'
+import { attendanceMergeRule } from './duplicates.ts'
 import { organiserReference, attendeeReference, exemptedMemberReference, chairReference } from './projections.ts'
 
 // `open` gives the reason why a table needs no row-level security.
@@ -38,7 +39,7 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     values: { capacity: capacities, state: attendanceStates, leave_reason: leaveReasons, confirmed_by: rollMarkers },
-    references: { member_id: attendeeReference, marked_by: personHistory },
+    references: { member_id: withMergeRules(attendeeReference, attendanceMergeRule), marked_by: personHistory },
   },
   {
     table: 'meetings.signature',
@@ -54,14 +55,17 @@ export const tables: TableDefinition[] = [
     by: 'county',
     open: 'read only through its gathering',
     files: { held: ['file_id'] },
-    references: { member_id: personHistory },
+    references: { member_id: withMergeRules(personHistory, { policy: 'follow' }) },
   },
   {
     table: 'meetings.exemption',
     placement: 'distributed',
     by: 'county',
     values: { reason: exemptionReasons },
-    references: { organisation_id: nodeHistory, member_id: exemptedMemberReference },
+    references: {
+      organisation_id: nodeHistory,
+      member_id: withMergeRules(exemptedMemberReference, { policy: 'follow', isSame: sql`o.year = t.year` }),
+    },
   },
   {
     table: 'meetings.amendment',

@@ -1,5 +1,5 @@
 import { amendedFields, grades, reviewStates } from '#contract/party-life/reviews'
-import { type TableDefinition, nodeHandledBy, nodeHistory, personHistory } from '#platform'
+import { type TableDefinition, nodeHandledBy, nodeHistory, personHistory, staysOnMerge, withMergeRules } from '#platform'
 import { reviewedMemberReference } from './projections.ts'
 
 // `open` gives the reason why a table needs no row-level security.
@@ -19,7 +19,10 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { grade: grades },
     sealed: [{ column: 'assessment_sealed' }, { column: 'opinion_sealed' }],
-    references: { organisation_id: nodeHistory, member_id: reviewedMemberReference },
+    references: {
+      organisation_id: nodeHistory,
+      member_id: staysOnMerge(reviewedMemberReference, 'a review keeps its list and its secret ballots'),
+    },
   },
   {
     table: 'reviews.amendment',
@@ -27,19 +30,27 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { field: amendedFields },
     sealed: [{ column: 'sealed' }],
-    references: { organisation_id: nodeHistory, member_id: personHistory, account_id: personHistory },
+    references: {
+      organisation_id: nodeHistory,
+      member_id: staysOnMerge(personHistory, 'a review keeps its list and its secret ballots'),
+      account_id: personHistory,
+    },
   },
   {
     table: 'reviews.voter',
     placement: 'distributed',
     by: 'county',
-    references: { organisation_id: nodeHistory, member_id: personHistory },
+    references: { organisation_id: nodeHistory, member_id: staysOnMerge(personHistory, 'a review keeps its list and its secret ballots') },
   },
   {
     table: 'reviews.talk',
     placement: 'distributed',
     by: 'county',
-    references: { organisation_id: nodeHistory, member_id: personHistory, other_member_id: personHistory },
+    references: {
+      organisation_id: nodeHistory,
+      member_id: withMergeRules(personHistory, { policy: 'follow' }),
+      other_member_id: personHistory,
+    },
   },
   {
     table: 'reviews.box',

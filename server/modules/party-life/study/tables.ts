@@ -1,5 +1,15 @@
 import { assignmentAudiences } from '#contract/party-life/courses'
-import { type TableDefinition, nodeDerived, nodeHistory, nodeReference, sql, personHistory, ownData } from '#platform'
+import {
+  type TableDefinition,
+  nodeDerived,
+  nodeHistory,
+  nodeReference,
+  sql,
+  personHistory,
+  ownData,
+  staysOnMerge,
+  withMergeRules,
+} from '#platform'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -17,13 +27,20 @@ export const tables: TableDefinition[] = [
     table: 'study.learned',
     placement: 'distributed',
     by: 'county',
-    references: { organisation_id: nodeDerived, member_id: personHistory },
+    references: { organisation_id: nodeDerived, member_id: staysOnMerge(personHistory, 'computed from attendance') },
   },
   {
     table: 'study.imported_hours',
     placement: 'distributed',
     by: 'county',
-    references: { organisation_id: nodeHistory, member_id: personHistory },
+    references: {
+      organisation_id: nodeHistory,
+      member_id: withMergeRules(personHistory, {
+        policy: 'follow',
+        isSame: sql`(o.period, o.title, o.training) = (t.period, t.title, t.training)`,
+        describe: (count) => ({ zh: `并入${count}条导入的学时。`, en: `Imported study hours (${count} rows) are added.` }),
+      }),
+    },
   },
   {
     table: 'study.question',
@@ -37,7 +54,7 @@ export const tables: TableDefinition[] = [
         isLive: ({ county }) => sql`t.county = ${county} and t.answered_at is null`,
         what: { zh: '个待答复的提问', en: 'unanswered questions' },
       }),
-      member_id: ownData,
+      member_id: withMergeRules(ownData, { policy: 'follow' }),
     },
   },
   {
@@ -46,8 +63,22 @@ export const tables: TableDefinition[] = [
     open: 'no persons',
     files: { unheld: { file_id: 'describes the file, and is deleted after it', pages: 'generated' } },
   },
-  { table: 'study.progress', placement: 'local', references: { member_id: ownData } },
-  { table: 'study.completion', placement: 'local', references: { member_id: personHistory } },
+  {
+    table: 'study.progress',
+    placement: 'local',
+    references: { member_id: withMergeRules(ownData, { policy: 'follow', isSame: sql`o.pack_id = t.pack_id` }) },
+  },
+  {
+    table: 'study.completion',
+    placement: 'local',
+    references: {
+      member_id: withMergeRules(personHistory, {
+        policy: 'follow',
+        isSame: sql`o.pack_id = t.pack_id`,
+        describe: (count) => ({ zh: `并入${count}项自学记录。`, en: `Completed self-study (${count}) is added.` }),
+      }),
+    },
+  },
   {
     table: 'study.assignment',
     placement: 'local',

@@ -2,7 +2,16 @@
 import { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
 import { assignPostsHook } from '#modules/directory/organisations'
 import { staffedWorkflowsHook } from '#modules/core/staffing'
-import { lazySeed, missingApproverHook, type Module, nodeHandledBy, nodeHistory, personHandledBy, personHistory } from '#platform'
+import {
+  lazySeed,
+  missingApproverHook,
+  type Module,
+  nodeHandledBy,
+  nodeHistory,
+  personHandledBy,
+  personHistory,
+  staysOnMerge,
+} from '#platform'
 import { registerOperationLabels } from './auditActions.ts'
 import { approvalRoutes, approvalNotificationsProjection, approvalStaffing, findMissingApprover } from './approvals.ts'
 import { auditRoutes } from './auditRoutes.ts'
@@ -66,7 +75,7 @@ export const identity: Module = {
       sealed: [{ column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } }],
       references: {
         node_id: nodeHandledBy('checked again on approval'),
-        member_id: personHandledBy('checked again on approval'),
+        member_id: staysOnMerge(personHandledBy('checked again on approval'), 'a merge never moves a post or a sign-in'),
         account_id: personHandledBy('checked again on approval'),
       },
     },

@@ -74,7 +74,7 @@ export const dataRules: readonly DataRule[] = [
       '含组织意见或他人信息，请向所在党组织申请查阅。',
       'These hold confidential opinions or other people’s data. Ask your branch.',
     ),
-    tables: `members.change members.voided_change members.rest meetings.amendment meetings.exemption meetings.gathering meetings.signature reviews.amendment
+    tables: `members.change members.voided_change members.merge members.rest meetings.amendment meetings.exemption meetings.gathering meetings.signature reviews.amendment
       reviews.person reviews.review reviews.talk reviews.voter floating.door_check floating.entry floating.opinion floating.pass floating.copy
       admission.book admission.way transfers.transfer statistics.person statistics.national training.need training.respondent
       assessments.secretary assessments.voter organisations.term quality.finding`,

@@ -10,6 +10,7 @@ import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { stageTones } from './columns.tsx'
 import { MemberHistory } from './MemberHistory.tsx'
+import { MemberMerges } from './MemberMerges.tsx'
 import type { RevealedNumbers } from './input.ts'
 import type { Member } from './member.ts'
 import { RevealIdentity } from './RevealIdentity.tsx'
@@ -20,8 +21,9 @@ import { useCodeWords } from './translations.ts'
 export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numbers: RevealedNumbers) => void }) {
   const t = useT()
   const may = usePermission()
+  const { me, post } = useSession()
   // Contact details are not copied to the intranet.
-  const hasContactDetails = useSession().me.zone !== 'intranet'
+  const hasContactDetails = me.zone !== 'intranet'
   const labels = useCodeWords()
   // A former member's record can leave a dissolved branch, so that a wrong end of their membership can be voided.
   const branch = useOperation(
@@ -83,6 +85,9 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
         ]}
       />
       {may('change:organisation') && (member.branchSince !== null || isBranchDissolved) && <TransferMemberForm member={member} />}
+      {may('correct:member') && me.zone !== 'intranet' && post && (
+        <MemberMerges key={member.id} organisationId={post.organisationId} member={member} />
+      )}
       {may('reveal:member') && <RevealIdentity member={member} onEdit={may('write:member') ? onEdit : undefined} />}
     </div>
   )

@@ -6,7 +6,7 @@ import { cancelGathering, postponeGathering } from '#contract/party-life/meeting
 import { giveRecordBack, voidGathering } from '#contract/party-life/record'
 import { isGatheringConfirmed } from '#rules'
 import { dayOf, shiftedEnd, momentAt, timeOf } from '../../dates.ts'
-import { useCorrectionPreview } from './CorrectionPreview.tsx'
+import { useCorrectionPreview } from './correctionPreview.ts'
 import { type Gathering, useGatheringMutation } from './gathering.ts'
 import { dynamicKey, useT } from '../../i18n.ts'
 import { type Questions, useFormValues } from '../../questions.ts'

@@ -27,7 +27,7 @@ const schemas: Record<string, [owner: keyof typeof owners, name: string, tables:
   members: [
     'party',
     '党员',
-    'member=党员基本信息 affiliation=党员组织关系 change=党员变动记录 voided_change=已撤销的党员变动 rest=表决权暂停记录 tally=支部党员人数',
+    'member=党员基本信息 affiliation=党员组织关系 change=党员变动记录 voided_change=已撤销的党员变动 merge=党员信息合并记录 rest=表决权暂停记录 tally=支部党员人数',
   ],
   exchange: [
     'operator',

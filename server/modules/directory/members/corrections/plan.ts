@@ -36,7 +36,7 @@ export const sourceCaseHook =
     'members.sourceCase',
   )
 
-/** Returns why a member's registration cannot be voided, such as dues that they have paid. */
+/** Returns why a member's registration cannot be voided without a merge, such as dues that they have paid. */
 export const registrationObstacleHook =
   defineSingleHook<(ctx: Context, memberId: string) => Promise<LocalizedText | undefined>>('members.registrationObstacle')
 
@@ -231,8 +231,7 @@ async function buildPlan(ctx: Context, services: Services, scope: Scope, memberI
     plan.sourceCase?.obstacle ??
     findKindObstacle(plan) ??
     (next === undefined || isPair ? undefined : await describeLaterChange(ctx, scope, others.at(-1) ?? next)) ??
-    findBranchObstacle(plan, scope) ??
-    (change.isRegistration ? await ctx.hooks.find(registrationObstacleHook)?.(ctx, memberId) : undefined)
+    findBranchObstacle(plan, scope)
   const dayObstacle = obstacle ? undefined : (findDayObstacle(plan, changes, dayOf(ctx.now)) ?? (await findEndedBranchObstacle(ctx, plan)))
   return { ...plan, obstacle: obstacle ?? dayObstacle, isDayImpossible: dayObstacle !== undefined }
 }

@@ -31,7 +31,7 @@ import { assertIdentityNumberFree } from '../uniqueIdentity.ts'
 import { applyCorrection, type Correction } from './apply.ts'
 import { type Change, entriesOf, isMove, matterOf } from './changes.ts'
 import { describeOtherEffects, describeRecordEffects, summarize } from './effects.ts'
-import { type Plan, planCorrection } from './plan.ts'
+import { type Plan, planCorrection, registrationObstacleHook } from './plan.ts'
 
 type Input = BodyOf<typeof correctMemberChange>
 
@@ -56,7 +56,7 @@ const alreadyCorrected = {
 }
 
 /** Finds the nearest organisation above both. */
-async function findCommonSuperior(ctx: Context, one: Node, other: Node): Promise<Node> {
+export async function findCommonSuperior(ctx: Context, one: Node, other: Node): Promise<Node> {
   const parent = other.path.startsWith(one.path) || one.parentId === null ? undefined : await findNode(ctx, one.parentId)
   return parent === undefined ? one : findCommonSuperior(ctx, parent, other)
 }
@@ -96,12 +96,24 @@ const assertNoOpenCase = (ctx: Context, home: Node, memberId: string): Promise<v
  * Applies the checks of an ordinary change to the result of a void.
  * @throws DomainError WRONG_STATE if a case about the member is open, DATES_DISAGREE, ASK_SUPERIOR if they have a post that the caller cannot end
  */
-async function assertVoidAllowed(ctx: Context, services: Services, { member, change, counterChange, on, status, home }: Plan) {
+export async function assertVoidAllowed(
+  ctx: Context,
+  services: Services,
+  { member, change, counterChange, on, status, home }: Plan,
+): Promise<void> {
   if (on !== undefined) return
   if ('joinedOn' in status || 'fullMemberOn' in status || 'contact' in status) checkDates({ ...member, ...status }, dayOf(ctx.now))
   if (change.isRegistration || (isMove(change) && counterChange === undefined)) await assertNoOpenCase(ctx, home, member.memberId)
   if (memberCountDelta(member, { ...member, ...status }) < 0)
     assertNoProtectedPost(ctx, home, await loadMemberAccounts(ctx, services, member.memberId))
+}
+
+/** @throws DomainError WRONG_STATE if voiding a registration would lose what the record holds, and those of `assertVoidAllowed` */
+async function assertCorrectionAllowed(ctx: Context, services: Services, plan: Plan): Promise<void> {
+  const findObstacle = plan.change.isRegistration ? ctx.hooks.find(registrationObstacleHook) : undefined
+  const obstacle = findObstacle && (await withTreeScope(ctx, (treeCtx) => findObstacle(treeCtx, plan.member.memberId)))
+  if (obstacle !== undefined) throw domainError('WRONG_STATE', obstacle.zh, obstacle.en)
+  await assertVoidAllowed(ctx, services, plan)
 }
 
 /** @param on the corrected day; undefined to void the entry @throws DomainError NOT_FOUND */
@@ -123,7 +135,7 @@ export async function previewCorrection(
   })
   if (plan === undefined || plan.obstacle !== undefined) return refuse(plan?.obstacle)
   try {
-    await assertVoidAllowed(ctx, services, plan)
+    await assertCorrectionAllowed(ctx, services, plan)
   } catch (error) {
     if (!(error instanceof DomainError)) throw error
     return refuse(error.sentence)
@@ -191,7 +203,7 @@ async function requireCorrectionApproval(
 }
 
 /** Locks a member who may be anywhere, or have left the province. */
-async function lockMember(ctx: Context, memberId: string): Promise<void> {
+export async function lockMember(ctx: Context, memberId: string): Promise<void> {
   await advisoryLock(ctx, `corrections of ${memberId}`)
   await withTreeScope(ctx, (treeCtx) => treeCtx.query(sql`select from members.member where id = ${memberId} for update`))
 }
@@ -220,7 +232,7 @@ export async function correctChange(
     const { zh, en } = plan?.obstacle ?? alreadyCorrected
     throw plan?.isDayImpossible === true ? validationError('DATES_DISAGREE', 'body.on', zh, en) : domainError('WRONG_STATE', zh, en)
   }
-  await assertVoidAllowed(ctx, services, plan)
+  await assertCorrectionAllowed(ctx, services, plan)
   const erased = needsIdentityNumber(plan) ? await getErasedData(ctx, services, plan, body) : undefined
   const correction = { correctionId, reason, erased }
   await requireCorrectionApproval(ctx, services, plan, correction, { params: { organisationId: node.id, changeId, correctionId }, body })

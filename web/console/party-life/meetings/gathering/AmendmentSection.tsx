@@ -2,7 +2,7 @@ import { Button } from 'antd'
 import { useState } from 'react'
 import { amendGathering } from '#contract/party-life/record'
 import { initialAmendment, useAmendmentForm } from '../../../../shared/party-life/meetings/amendmentForm.ts'
-import { CorrectionPreview } from '../../../../shared/party-life/meetings/CorrectionPreview.tsx'
+import { CorrectionPreview, isPossible } from '../../../../shared/form/CorrectionPreview.tsx'
 import { type Gathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
@@ -39,7 +39,7 @@ function AmendForm({ gathering, onDone }: { gathering: Gathering; onDone: () => 
     <Form
       draft={draft}
       fields={fields}
-      ready={draft.value.reason.trim() !== '' && !isSame && preview.isReady}
+      ready={draft.value.reason.trim() !== '' && !isSame && isPossible(preview)}
       action={amending}
       onSend={({ id }) => amending.run(amendGathering, { body }, { amendmentId: id })}
       onDone={() => {
@@ -49,7 +49,7 @@ function AmendForm({ gathering, onDone }: { gathering: Gathering; onDone: () => 
       submitLabel={t('shared.amend.act')}
       onLeave={onDone}
     >
-      <CorrectionPreview {...preview} />
+      <CorrectionPreview preview={preview} />
     </Form>
   )
 }

@@ -1,6 +1,6 @@
 import { Button } from 'antd'
 import type { FormEvent } from 'react'
-import { CorrectionPreview } from '../../../../shared/party-life/meetings/CorrectionPreview.tsx'
+import { CorrectionPreview, isPossible } from '../../../../shared/form/CorrectionPreview.tsx'
 import { type ActionWithReason, useActionWithReason } from '../../../../shared/party-life/meetings/useActionWithReason.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
@@ -34,7 +34,7 @@ export function StepReasonForm({ what, gathering, onDone }: StepReasonFormProps)
   return (
     <form onSubmit={(event) => void submit(event).catch(() => {})} aria-label={title}>
       <p>{consequence}</p>
-      <CorrectionPreview {...preview} />
+      <CorrectionPreview preview={preview} />
       <Fields {...answers} fields={fields} error={(name) => problem?.of(`body.${name}`)} />
       <EditConflict edit={answers} labels={fields} problem={problem}>
         <FormError problem={problem} except={['body.']} />
@@ -45,7 +45,7 @@ export function StepReasonForm({ what, gathering, onDone }: StepReasonFormProps)
           type="primary"
           danger={danger}
           loading={busy}
-          disabled={answers.value.reason.trim() === '' || isSame || !preview.isReady}
+          disabled={answers.value.reason.trim() === '' || isSame || !isPossible(preview)}
         >
           {submitLabel}
         </Button>

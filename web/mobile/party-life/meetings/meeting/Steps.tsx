@@ -3,7 +3,7 @@ import { type ReactElement, useState } from 'react'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { amendGathering, confirmGathering } from '#contract/party-life/record'
 import { initialAmendment, useAmendmentForm } from '../../../../shared/party-life/meetings/amendmentForm.ts'
-import { CorrectionPreview } from '../../../../shared/party-life/meetings/CorrectionPreview.tsx'
+import { CorrectionPreview, isPossible } from '../../../../shared/form/CorrectionPreview.tsx'
 import { type ActionWithReason, useActionWithReason } from '../../../../shared/party-life/meetings/useActionWithReason.ts'
 import { type Gathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
@@ -53,12 +53,12 @@ export function StepWithReasonSheet({ what, gathering, onClose }: StepProps & { 
     <FormSheet
       {...form}
       fields={{ ...fields, reason: { ...fields.reason, lines: 2 } }}
-      ready={!isSame && preview.isReady}
+      ready={!isSame && isPossible(preview)}
       onSend={send}
       onClose={onClose}
     >
       <p className="lead">{consequence}</p>
-      <CorrectionPreview {...preview} />
+      <CorrectionPreview preview={preview} />
     </FormSheet>
   )
 }
@@ -75,14 +75,14 @@ export function AmendSheet({ gathering, onClose }: StepProps) {
       answers={answers}
       fields={{ ...fields, reason: { ...fields.reason, lines: 2 } }}
       submitLabel={t('shared.amend.act')}
-      ready={!isSame && preview.isReady}
+      ready={!isSame && isPossible(preview)}
       busy={busy}
       problem={problem}
       onSend={() => run(amendGathering, { body }, { amendmentId: answers.value.id })}
       onClose={onClose}
     >
       <p className="lead">{t('shared.amend.consequence')}</p>
-      <CorrectionPreview {...preview} />
+      <CorrectionPreview preview={preview} />
     </FormSheet>
   )
 }

@@ -1,0 +1,109 @@
+/** Undoes a merge: registers the duplicate again as it was, and gives back the rows that the merge moved. */
+import { randomUUID } from 'node:crypto'
+import { undoMemberMerge } from '#contract/directory/memberMerges'
+import {
+  addJob,
+  type Context,
+  DomainError,
+  domainError,
+  listConsequences,
+  markConsequencesUndone,
+  type Node,
+  type Services,
+  sql,
+  undoMerge,
+  update,
+} from '#platform'
+import { withTreeScope } from '../branchScope.ts'
+import { saveStatus } from '../change.ts'
+import { lockMember } from '../corrections/request.ts'
+import { restoreGroup, stayAt } from '../corrections/stays.ts'
+import { findMemberStatus } from '../currentStatus.ts'
+import { encryptPersonalNumbers } from '../personalNumbers.ts'
+import { assertIdentityNumberFree } from '../uniqueIdentity.ts'
+import { notifyKeptMember, requireMergeApproval } from './approval.ts'
+import { followMergeJob } from './merge.ts'
+import { findMerge, getRecord, type MergedRecord, nameRecord, type StoredMerge } from './rows.ts'
+
+const effects = [
+  {
+    zh: '该条记录恢复在册，合并时转入的考勤、党费、学时和办件退回；合并之后产生的不退回。其手机号须重新填写，账号须重新激活。',
+    en: 'The record is on its roster again, and gets back what the merge moved, but nothing entered since. It needs its mobile number and activation again.',
+  },
+]
+
+/** The entries get new ids, because a locked year may have counted the old ones as voided. */
+async function restoreRecord(
+  ctx: Context,
+  services: Services,
+  merge: StoredMerge,
+  { county, id, home }: MergedRecord,
+  identityNumber: string,
+) {
+  const { entries, affiliations, stage, membership } = merge.replaced
+  await ctx.query(sql`
+    insert into members.change (county, member_id, organisation_id, on_day, kind, gain, other_id, paper, recorded_at, case_id, replaced, entered_on)
+    select county, member_id, organisation_id, on_day, kind, gain, other_id, paper, recorded_at, case_id, replaced, entered_on
+    from jsonb_populate_recordset(null::members.change, ${JSON.stringify(entries)}::jsonb) order by place`)
+  await ctx.query(sql`
+    insert into members.affiliation select * from jsonb_populate_recordset(null::members.affiliation, ${JSON.stringify(affiliations)}::jsonb)`)
+  const numbers = encryptPersonalNumbers(services.secrets, identityNumber, null)
+  await ctx.query(update('members.member', { county, id }, { ...numbers, formerSealed: null }))
+  const status = await findMemberStatus(ctx, county, id)
+  if (status === undefined) throw new DomainError('NOT_FOUND')
+  if (stage !== 'FORMER') await restoreGroup(ctx, stayAt(home, id))
+  await saveStatus(ctx, home, id, { ...status, stage, membership })
+  const ids = (await listConsequences(ctx, id, merge.mergedAt, null)).map((consequence) => consequence.id)
+  await markConsequencesUndone(ctx, ids)
+  if (ids.length > 0) await addJob(ctx, 'members.undoConsequences', { memberId: id, ids })
+  const { since } = await ctx.get(sql<{ since: string }>`
+    select min(on_day) as since from members.change where county = ${county} and member_id = ${id}`)
+  ctx.happened('members.member.corrected', home, id, { data: { since } })
+}
+
+/**
+ * Undoes a merge once a superior approves. Idempotent.
+ * @throws DomainError NOT_FOUND, WRONG_STATE, IDENTITY_NUMBER_TAKEN, AGREEMENT_NEEDED
+ */
+export async function undoDuplicateMerge(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  { memberId, mergeId }: Record<'memberId' | 'mergeId', string>,
+  reason: string,
+): Promise<void> {
+  const merge = await findMerge(ctx, sql`id = ${mergeId} and ${memberId} in (kept_id, duplicate_id)`)
+  if (merge === undefined) throw new DomainError('NOT_FOUND')
+  for (const id of [merge.keptId, merge.duplicateId].toSorted()) await lockMember(ctx, id)
+  const [kept, duplicate] = [await getRecord(ctx, node, merge.keptId), await getRecord(ctx, node, merge.duplicateId)]
+  if (merge.undoneAt !== null) return
+  if (duplicate.formerSealed === null || duplicate.home.ended || duplicate.home.id !== merge.replaced.organisationId)
+    throw domainError(
+      'WRONG_STATE',
+      '被合并的记录此后已有改动，或其支部已合并、撤销，不能恢复。请重新登记该党员，党费请冲销后补记。',
+      'The merged record or its branch has changed since, so it cannot be restored. Register the member again, and rebook their dues.',
+    )
+  const identityNumber = services.secrets.open(duplicate.formerSealed)
+  await assertIdentityNumberFree(ctx, services, duplicate.home, identityNumber, randomUUID())
+  const [from, into] = [nameRecord(duplicate), nameRecord(kept)]
+  await requireMergeApproval(ctx, services, {
+    operation: undoMemberMerge,
+    asked: { params: { organisationId: node.id, memberId, mergeId }, body: { reason } },
+    records: [kept, duplicate],
+    about: {
+      zh: `撤销${from.zh}与${into.zh}的合并。理由：${reason}`,
+      en: `Undo the merge of ${from.en} into ${into.en}. Reason: ${reason}`,
+    },
+    effects,
+  })
+  await ctx.query(sql`
+    update members.merge set undone_at = ${ctx.now}, undone_by_name = ${ctx.account.name} where county = ${merge.county} and id = ${mergeId}`)
+  await withTreeScope(ctx, async (treeCtx) => {
+    await restoreRecord(treeCtx, services, merge, duplicate, identityNumber)
+    await undoMerge(treeCtx, merge, 'request')
+  })
+  await addJob(ctx, followMergeJob.name, { id: mergeId })
+  const title = { zh: '您的党员信息合并已撤销', en: 'The merge of your member records was undone' }
+  await notifyKeptMember(ctx, services, kept.id, `members.mergeUndone:${mergeId}`, title)
+  ctx.happened('members.member.mergeUndone', kept.home, kept.id, { by: { ...ctx.caller, purpose: reason } })
+}
