@@ -182,7 +182,7 @@ export async function getVoteOutcome(ctx: Context, detail: CaseDetail): Promise<
 }
 
 export const admissionGatheringUse: GatheringUse = {
-  decidingSteps: ['approve', 'makeFull', 'extend', 'disqualify'],
+  decidedBy: ['approve', 'makeFull', 'extend', 'disqualify'],
   remedy: localized(
     '审批有误的，请先在支部的“变动记录”或该办件中撤销审批。',
     'Void the approval first, under the branch’s “Member changes” or in the case.',

@@ -7,6 +7,7 @@ import { handlePaper } from '#modules/portal/papers'
 import { lazySeed, handle, type Module } from '#platform'
 import { listWithdrawalTasks } from './departedWinners.ts'
 import { prepareElectionPdf } from './documents.ts'
+import { electionGatheringUse } from './people.ts'
 import { serializeElection, readElection } from './read.ts'
 import { getOutlook, hasOpenElection } from './request.ts'
 import { endLapsedElectionsJob, electionReference } from './seat.ts'
@@ -30,13 +31,7 @@ export const elections: Module = {
   hooks: [
     caseStepsHook.implement('election', electionHooks),
     openElectionHook.implement(hasOpenElection),
-    gatheringUseHook.implement('election', {
-      decidingSteps: ['reply'],
-      remedy: {
-        zh: '考勤或日期有误的，请更正会议记录；选举无效的，请报上级党组织处理。',
-        en: 'Amend wrong attendance or a wrong day. Report an invalid election to the superior.',
-      },
-    }),
+    gatheringUseHook.implement('election', electionGatheringUse),
   ],
   references: [{ table: 'cases.case', references: { received_by: electionReference } }],
   jobs: (services) => [endLapsedElectionsJob(services)],

@@ -5,7 +5,7 @@
 import type { z } from 'zod'
 import type { CaseDetail } from '#modules/core/cases'
 import type { Election } from '#contract/membership/elections'
-import { findOnsiteAttendance } from '#modules/party-life/meetings'
+import { findOnsiteAttendance, type GatheringUse } from '#modules/party-life/meetings'
 import { disambiguateNames, rosterOf } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, type LocalizedText, sql } from '#platform'
@@ -91,6 +91,15 @@ export async function describeIneligible(
 export const dropOutAdvice: LocalizedText = {
   zh: '请党组织“登记退选”后补足人选。',
   en: 'use “Record withdrawal”, then fill the vacancy.',
+}
+
+/** Ballots cannot be counted for another meeting, so a valid count is final for its own. */
+export const electionGatheringUse: GatheringUse = {
+  decidedBy: (detail, gatheringId) => listVoteCounts(detail).some(({ struck, met }) => !struck && met.noted.gatheringId === gatheringId),
+  remedy: {
+    zh: '重复录入的，请撤销另一条；会议未召开的，请先作废计票单或报上级认定选举无效。',
+    en: 'For a double entry, void the other record. If the meeting was not held, first strike the tally or have the election annulled.',
+  },
 }
 
 /** Lists meetings that no longer have a quorum because their attendance was corrected after the count. */

@@ -148,7 +148,7 @@ export async function isResolutionStillPassed(ctx: Context, { county, organisati
 }
 
 export const voteGatheringUse: GatheringUse = {
-  decidingSteps: ['approve'],
+  decidedBy: ['approve'],
   remedy: {
     zh: '记录有误的，请更正会议记录；对决定有异议的，请按申诉程序办理。',
     en: 'Amend the minutes where they are wrong. To contest the decision, appeal against it.',

@@ -20,7 +20,7 @@ export const decisions: Module = {
   hooks: [
     caseStepsHook.implement('village-decision', decisionHooks),
     gatheringUseHook.implement('village-decision', {
-      decidingSteps: ['announce'],
+      decidedBy: ['announce'],
       remedy: { zh: '决议已公开，记录有误的，请更正会议记录。', en: 'The decision is published. Amend the minutes where they are wrong.' },
     }),
     ...meetingStages.map((stage) => choicesHook.implement(`decisions.${stage}`, createItemChoices(stage))),

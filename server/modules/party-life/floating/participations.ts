@@ -214,14 +214,27 @@ export const participationsProjection: Projection = {
   async reset() {},
 }
 
-/** Copies the title, the day and the valid kinds to all guests, because any member's corrected attendance can change the quorum. */
+/**
+ * Copies the title, the day and the valid kinds to all guests, because any member's corrected attendance can change the quorum.
+ * A guest who was not staying with the host on a corrected day loses the row.
+ */
 async function copyAmendedRecord(ctx: Context, { county, subjectId, data }: Event): Promise<void> {
   const record = await findConfirmedRecord(ctx, county, subjectId)
   if (record === undefined) return
-  const copies = await ctx.query(sql<RegistrationKey>`
+  const copies = await ctx.query(sql<RegistrationKey & { memberId: string; attendance: string }>`
     update floating.participation set title = ${record.title}, kinds = ${record.kinds}::text[], on_day = ${record.heldOn}
-    where host_path = ${record.path} and gathering_id = ${subjectId} returning county, registration_id as id`)
-  if (data['field'] === 'heldOn') for (const key of copies) await refreshLastParticipation(ctx, key)
+    where host_path = ${record.path} and gathering_id = ${subjectId} returning county, registration_id as id, member_id, attendance`)
+  if (data['field'] !== 'heldOn') return
+  const guests = await listGuestAttendance(ctx, county, subjectId)
+  for (const { memberId, attendance, ...key } of copies) {
+    const [registration] = await selectRegistrations(ctx, sql`r.county = ${key.county} and r.id = ${key.id}`, sql``)
+    const belongs = attendance === 'PRESENT' || guests.some((guest) => guest.memberId === memberId)
+    if (!belongs || registration === undefined || !isCoveredDay(registration, record.heldOn))
+      await ctx.query(
+        sql`delete from floating.participation where county = ${key.county} and member_id = ${memberId} and gathering_id = ${subjectId}`,
+      )
+    await refreshLastParticipation(ctx, key)
+  }
 }
 
 async function deleteParticipations(ctx: Context, { path, subjectId }: Event): Promise<void> {

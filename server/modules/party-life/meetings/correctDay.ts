@@ -1,9 +1,11 @@
 /** Corrects the day of a confirmed record. The times of day stay, and the roster becomes that of the new day. */
 import { Day } from '#contract/schemas'
 import { type Context, type LocalizedText, type Services, sql } from '#platform'
-import { countRoster, dayOf, formatDayWithYear, isLateEntry, validateActualTimes } from '#rules'
+import { countRoster, dayOf, formatDayWithYear, isCommitteeMeeting, isLateEntry, validateActualTimes } from '#rules'
 import { storeVerdicts } from './confirm.ts'
 import { listDependentCases } from './dependentCases.ts'
+import { getExemptionsOn } from './exemptions.ts'
+import { floatingPeople } from './floatingPeople.ts'
 import { heldOn, type Roster, rosterRows, type StoredGathering } from './read.ts'
 import { evaluateResolutions } from './record.ts'
 import { incrementRevision } from './revisions.ts'
@@ -33,21 +35,66 @@ function findInvalidDay(ctx: Context, gathering: StoredGathering, day: string): 
   return isFuture ? { zh: '会议时间不能晚于当前时间，请核对日期。', en: 'The meeting would be in the future. Check the day.' } : undefined
 }
 
-function describeRosterChange(roster: Roster, members: readonly { memberId: string; name: string }[]): LocalizedText[] {
-  const counted = roster.filter(({ expected, capacity }) => expected && capacity !== 'FLOW_IN')
-  const namesOnlyIn = (some: typeof members, others: typeof members) =>
-    some.filter(({ memberId }) => !others.some((other) => other.memberId === memberId)).map(({ name }) => name)
-  const [added, removed] = [namesOnlyIn(members, counted), namesOnlyIn(counted, members)]
-  return [
-    added.length > 0 && {
-      zh: `${added.join('、')}列入应到名单，已到会的请再更正参会情况。`,
-      en: `Added to the roster: ${added.join(', ')}. Amend the attendance of any who came.`,
-    },
-    removed.length > 0 && {
-      zh: `${removed.join('、')}当日不在应到名单中，不再计入人数。`,
-      en: `Not on that day’s roster, and no longer counted: ${removed.join(', ')}.`,
-    },
-  ].filter((sentence) => sentence !== false)
+type Person = Pick<Roster[number], 'memberId' | 'name'>
+
+const isPresent = ({ state }: Roster[number]): boolean => state.startsWith('PRESENT')
+const omit = <One extends Person>(some: readonly One[], others: readonly Person[]): One[] =>
+  some.filter(({ memberId }) => !others.some((other) => other.memberId === memberId))
+
+/** Lists the floating members whom the gathering would expect on that day. */
+const listGuests = async (
+  ctx: Context,
+  organisation: MeetingScope,
+  { segments, groupId }: StoredGathering,
+  day: string,
+): Promise<Person[]> => (isCommitteeMeeting(segments) ? [] : floatingPeople(ctx).guestsOf(ctx, organisation, groupId, day))
+
+function describeRosterChange(roster: Roster, people: readonly Person[]): LocalizedText[] {
+  const counted = roster.filter(({ expected }) => expected)
+  const removed = omit(counted, people)
+  const groups: [people: readonly Person[], zh: string, en: string][] = [
+    [omit(people, counted), '列入应到名单，已到会的请再更正参会情况。', 'Added to the roster, with attendance still to be amended'],
+    [
+      removed.filter((row) => !isPresent(row)),
+      '当日不在应到名单中，其请假或缺席登记删除。',
+      'Not on that day’s roster, so their leave or absence is removed',
+    ],
+    [
+      removed.filter(isPresent),
+      '当日不在应到名单中，改为列席，不计入人数，学时保留；未到会的，请先更正参会情况。',
+      'Not on that day’s roster, and kept as observers with their study hours unless you first amend their attendance',
+    ],
+  ]
+  return groups.flatMap(([some, zh, en]) => {
+    const names = some.map(({ name }) => name)
+    return names.length === 0 ? [] : { zh: names.join('、') + zh, en: `${en}: ${names.join(', ')}.` }
+  })
+}
+
+/** Finds why the roster rules that day out: it would be empty, or a member who had died is marked present. */
+async function findRosterObstacle(
+  ctx: Context,
+  county: string,
+  roster: Roster,
+  members: readonly Person[],
+  day: string,
+): Promise<LocalizedText | undefined> {
+  const { zh, en } = formatDayWithYear(day)
+  if (members.length === 0)
+    return {
+      zh: `${zh}没有应到人员，请核对日期及党员、党小组的登记日期。`,
+      en: `Nobody was on the roster on ${en}. Check the day, and when the members or the group were entered.`,
+    }
+  const others = omit(roster.filter(isPresent), members)
+  const dead = await ctx.find(sql<{ memberId: string }>`
+    select member_id from members.change
+    where county = ${county} and member_id = any(${others.map(({ memberId }) => memberId)}::uuid[]) and kind = 'DIED' and on_day < ${day} limit 1`)
+  const name = others.find(({ memberId }) => memberId === dead?.memberId)?.name
+  if (name === undefined) return undefined
+  return {
+    zh: `${name}在${zh}之前已去世，却记为到会。请核对日期，或先更正其参会情况。`,
+    en: `${name} died before ${en}, but is marked present. Check the day, or amend their attendance first.`,
+  }
 }
 
 /** Says what correcting the day changes, or why that day is impossible. @throws DomainError WRONG_STATE */
@@ -62,20 +109,36 @@ export async function previewDayCorrection(
   const obstacle = findInvalidDay(ctx, gathering, day)
   if (obstacle !== undefined) return { effects: [], obstacle }
   const { zh, en } = formatDayWithYear(day)
-  const members = await listExpectedMembers(ctx, organisation, gathering, day)
   // An imported record names only some of its people, so its roster stays.
   const isImported = gathering.imported === true
-  if (!isImported && members.length === 0)
-    return { effects: [], obstacle: { zh: `${zh}没有应到人员，请核对日期。`, en: `Nobody was on the roster on ${en}. Check the day.` } }
+  const [members, roster] = [
+    await listExpectedMembers(ctx, organisation, gathering, day),
+    await rosterRows(ctx, gathering.county, gathering.id),
+  ]
+  const rosterObstacle = isImported ? undefined : await findRosterObstacle(ctx, gathering.county, roster, members, day)
+  if (rosterObstacle !== undefined) return { effects: [], obstacle: rosterObstacle }
   const effects = [
-    { zh: `会议次数和学时改按${zh}计算。`, en: `The meeting and its study hours count on ${en}.` },
-    ...(isImported ? [] : describeRosterChange(await rosterRows(ctx, gathering.county, gathering.id), members)),
+    { zh: `会议次数、学时和长期免到改按${zh}计算。`, en: `The meeting, its study hours and exemptions count as of ${en}.` },
+    ...(isImported ? [] : describeRosterChange(roster, [...members, ...(await listGuests(ctx, organisation, gathering, day))])),
     ...(await listDependentCases(ctx, services, organisation, gathering)).map(({ name }) => ({
       zh: `${name.zh}引用了本次会议，请核对其中的日期。`,
       en: `The case ${name.en} cites this meeting. Check its dates.`,
     })),
   ]
   return { effects, obstacle: null }
+}
+
+/** `snapshotRoster` keeps every mark, so those that the day makes wrong go first: of guests who had not come yet, and of exempt members. */
+async function moveRoster(ctx: Context, organisation: MeetingScope, gathering: StoredGathering, day: string): Promise<void> {
+  const isOnRoster = sql`county = ${gathering.county} and gathering_id = ${gathering.id}`
+  const guestIds = (await listGuests(ctx, organisation, gathering, day)).map(({ memberId }) => memberId)
+  const isOtherGuest = sql`${isOnRoster} and capacity = 'FLOW_IN' and member_id <> all(${guestIds}::uuid[])`
+  await ctx.query(sql`delete from meetings.attendance where ${isOtherGuest} and not starts_with(state, 'PRESENT')`)
+  await ctx.query(sql`update meetings.attendance set expected = false where ${isOtherGuest}`)
+  const exemptIds = [...(await getExemptionsOn(ctx, organisation, day)).keys()]
+  await ctx.query(sql`
+    update meetings.attendance set state = 'EXPECTED', coming_at = null where ${isOnRoster} and state = 'ABSENT' and member_id = any(${exemptIds}::uuid[])`)
+  await snapshotRoster(ctx, organisation, { ...gathering, plannedStart: gathering.actualStart ?? gathering.plannedStart }, day)
 }
 
 /**
@@ -98,7 +161,7 @@ export async function correctDay(
       actual_end = ${actualEnd}, version = version + 1, ${incrementRevision} where ${isThis}`)
   await ctx.query(sql`update meetings.segment set planned_start = ${plannedStart} where county = ${county} and gathering_id = ${id}`)
   if (gathering.imported === true) return
-  await snapshotRoster(ctx, organisation, gathering, day)
+  await moveRoster(ctx, organisation, gathering, day)
   const roster = await rosterRows(ctx, county, id)
   await storeVerdicts(ctx, gathering, countRoster(roster))
   const { enteredAt } = await ctx.get(sql<{ enteredAt: string }>`

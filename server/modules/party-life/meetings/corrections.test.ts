@@ -2,7 +2,9 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listDuties } from '#contract/party-life/duties'
+import { putExemption } from '#contract/party-life/exemptions'
 import { getGathering, listGatherings } from '#contract/party-life/meetings'
+import { listParticipations } from '#contract/party-life/participations'
 import { amendGathering, previewGatheringCorrection, putRecord, voidGathering } from '#contract/party-life/record'
 import { getStudyPlan, putStudyPlan } from '#contract/party-life/study'
 import { listAgreements } from '#contract/portal/agreements'
@@ -14,6 +16,10 @@ import { addDays, addMonths, dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { withApproval } from '../../../test/drivers/approvals.ts'
 import { backdatePosts, beginThemeDay, holdThemeDay } from '../../../test/drivers/gathering.ts'
+import { recordDeath } from '../../../test/drivers/departures.ts'
+import { electSecretary } from '../../../test/drivers/election.ts'
+import * as floating from '../../../test/drivers/floating.ts'
+import { importFile } from '../../../test/drivers/importFile.ts'
 import { registerMembers } from '../../../test/drivers/membership.ts'
 import { holdResolutionMeeting } from '../../../test/drivers/standing.ts'
 import { readPdf } from '../../../test/readers/pdf.ts'
@@ -176,5 +182,77 @@ describe('correcting the day', () => {
     const refusal = await secretary.refusal(amendGathering, correctionOf(params, getDay()))
     expect(refusal).toMatchObject({ status: 400, detail: expect.stringContaining(message), fields: [{ path: 'body.new' }] })
     expect(await secretary.call(getGathering, { params })).toMatchObject({ heldOn: today, altered: false })
+  })
+})
+
+describe('later records', () => {
+  test('an exempt member is excused on the corrected day, and a day after an attendee’s death is refused', async () => {
+    const { node, secretary, recorder } = clean
+    const params = await holdThemeDay(recorder, secretary, node, 1, `${dayOfMonthsAgo(14)}T09:00:00+08:00`)
+    const [absent, present] = (await secretary.call(getGathering, { params })).roster.map(({ memberId }) => memberId)
+    const exemption = { memberId: absent ?? '', year: Number(today.slice(0, 4)), reason: 'ILLNESS' as const }
+    await secretary.call(putExemption, { params: { organisationId: node.id, exemptionId: randomUUID() }, body: exemption })
+    const correction = correctionOf(params, `${today.slice(0, 4)}-01-01`)
+    const { roster } = await withApproval(town, () => secretary.call(amendGathering, correction))
+    expect(roster.find(({ memberId }) => memberId === absent)?.state).toBe('EXCUSED_LONG_TERM')
+
+    const earlier = await holdThemeDay(recorder, secretary, node, 0, `${rightDay}T09:00:00+08:00`)
+    await recordDeath(testApp, node, present ?? '', addDays(wrongDay, -1))
+    expect((await secretary.refusal(amendGathering, correctionOf(earlier, wrongDay))).detail).toContain('已去世，却记为到会')
+  })
+
+  test('a floating guest does not count on a day before they left home', async () => {
+    const scenario = await floating.createFloatingScenario(testApp)
+    const { hostBranch, hostRecorder, hostCommittee, member, memberId } = scenario
+    const registrationId = await floating.registerDeparture(scenario, memberId)
+    await floating.issueTestPass(testApp, scenario, registrationId)
+    await floating.reportInAtHost(scenario, await floating.bindPassToPhone(member))
+    await floating.assignToHostBranch(scenario, registrationId)
+    const params = await holdThemeDay(hostRecorder, hostBranch, testApp.node('丙村党支部'))
+    async function read() {
+      await testApp.catchUp()
+      const { items } = await scenario.secretary.call(listParticipations, {
+        params: { organisationId: scenario.home },
+        query: { memberId },
+      })
+      return { participations: items.length, expected: (await hostBranch.call(getGathering, { params })).expected }
+    }
+    expect(await read()).toEqual({ participations: 1, expected: 3 })
+    const correction = correctionOf(params, floating.daysAgo(60))
+    await withApproval(hostCommittee, () => hostBranch.call(amendGathering, correction))
+    expect(await read()).toEqual({ participations: 0, expected: 2 })
+  })
+
+  test('importing a ledger again brings back neither a voided meeting nor a corrected day', async () => {
+    const { node, secretary } = untidy
+    const [first, second] = [dayOfMonthsAgo(20), dayOfMonthsAgo(21)]
+    const file = [
+      ['支部名称', '会议时间', '会议类型', '会议主题', '应到人数', '实到人数'],
+      [node.name, first, '党课', '学党史', 5, 5],
+      [node.name, second, '党课', '学党章', 5, 4],
+    ]
+    const upload = async () => (await importFile(testApp, town, { kind: 'meetings', into: testApp.node('甲镇党委'), file })).outcomes
+    expect(await upload()).toEqual(['added', 'added'])
+    const { items } = await secretary.call(listGatherings, { params: { organisationId: node.id }, query: { from: second, until: first } })
+    const [one, other] = items.map(({ id }) => ({ organisationId: node.id, gatheringId: id }))
+    const [voiding, correction] = [
+      { params: one ?? expect.unreachable(), body: { reason: '并未召开' } },
+      correctionOf(other ?? expect.unreachable(), addDays(second, 1)),
+    ]
+    expect(await withApproval(town, () => secretary.call(voidGathering, voiding))).toMatchObject({ expected: 5, present: 5 })
+    await withApproval(town, () => secretary.call(amendGathering, correction))
+    expect(await upload()).toEqual(['unchanged', 'unchanged'])
+  })
+
+  test('the meeting that elected a committee cannot be voided', async () => {
+    const { node, secretary, recorder } = untidy
+    let memberId = ''
+    for (const name of ['岩温', '岩罕', '玉香', '玉波'])
+      [memberId = ''] = await registerMembers(secretary, node, 1, { name, branchSince: '2020-01-01' })
+    const { id: gatheringId } = await holdResolutionMeeting(recorder, secretary, node, '选举办法')
+    const params = { organisationId: node.id, gatheringId }
+    await electSecretary({ person: secretary, at: node }, { person: town, at: testApp.node('甲镇党委') }, memberId)
+    const successor = await testApp.signIn('BRANCH_SECRETARY', node)
+    expect((await successor.refusal(voidGathering, { params, body: { reason: '并未召开' } })).detail).toContain('已依据本次会议作出决定')
   })
 })

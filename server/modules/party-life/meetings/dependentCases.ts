@@ -10,8 +10,8 @@ type CitedGathering = Pick<StoredGathering, 'id' | 'resolutions'> & { days: read
 
 /** How a procedure uses a gathering's record. Until it decides, it must check the record again, which may be amended or voided. */
 export interface GatheringUse {
-  /** The steps with which a decision takes effect. The gatherings before such a step can no longer be voided. */
-  decidingSteps: readonly string[]
+  /** When a gathering can no longer be voided: after one of these steps, with which a decision takes effect, or by the procedure's own test. */
+  decidedBy: readonly string[] | ((detail: CaseDetail, gatheringId: string) => boolean)
   /** What to do about a decision that rests on a wrong record. */
   remedy: LocalizedText
   /** Default: the entry's answers contain the gathering's id. */
@@ -29,16 +29,18 @@ export interface DependentCase {
 
 const containsId = ({ answers }: EntryRow, { id }: CitedGathering): boolean => JSON.stringify(answers).includes(id)
 
+/** A step that was taken again before one of these replaces entry `n`. */
+function isFollowedBy(rows: readonly EntryRow[], n: number, steps: readonly string[]): boolean {
+  const next = rows.slice(n + 1).find(({ step }) => step === rows[n]?.step || steps.includes(step))
+  return next !== undefined && steps.includes(next.step)
+}
+
 function findDependency(detail: CaseDetail, use: GatheringUse, gathering: CitedGathering): DependentCase | undefined {
   const { rows, defined, number, closedOn } = detail
-  const { cites = containsId, decidingSteps, remedy } = use
+  const { cites = containsId, decidedBy, remedy } = use
   const isRepeated = (n: number) => rows.slice(n + 1).some(({ step }) => step === rows[n]?.step)
   const citing = [...rows.keys()].filter((n) => rows[n] !== undefined && cites(rows[n], gathering))
-  // A step that was taken again before the decision replaces the earlier one.
-  const isDecided = citing.some((n) => {
-    const next = rows.slice(n + 1).find(({ step }) => step === rows[n]?.step || decidingSteps.includes(step))
-    return next !== undefined && decidingSteps.includes(next.step)
-  })
+  const isDecided = typeof decidedBy === 'function' ? decidedBy(detail, gathering.id) : citing.some((n) => isFollowedBy(rows, n, decidedBy))
   if (!isDecided && (closedOn !== null || citing.every(isRepeated))) return undefined
   const name = { zh: `${defined.words.zh}（尾号${number.slice(-4)}）`, en: `“${defined.words.en}” (…${number.slice(-4)})` }
   return { name, remedy: isDecided ? remedy : undefined }

@@ -5,6 +5,7 @@ import type { RosterMember } from '#modules/directory/members'
 import { type Context, insert, type Node, sql } from '#platform'
 import { evaluateSegment, type GatheringKind, votingBodyOf } from '#rules'
 import { digest, getDigestPurpose } from './digest.ts'
+import { formerDays } from './read.ts'
 
 export interface ImportedGathering {
   heldOn: string
@@ -54,6 +55,17 @@ export const findSameGathering = (
       and k.kinds && ${kinds}::text[] and g.group_id is not distinct from ${groupId}::uuid
       ${groupId === null && kinds.includes('GROUP_MEETING') ? sql`and g.title = ${title}` : sql``}
     order by g.id limit 1`)
+
+/** Checks whether this ledger row was imported before, and its record has since been voided or given another day. */
+export const wasImportCorrected = async (
+  ctx: Context,
+  { county, id }: Node,
+  { heldOn, title, expected, present }: ImportedGathering,
+): Promise<boolean> =>
+  (await ctx.find(sql`
+    select from meetings.gathering g where g.county = ${county} and g.organisation_id = ${id} and g.imported and g.version > 1
+      and (g.title, g.expected, g.present) = (${title}, ${expected}, ${present})
+      and (${heldOn} = any(${formerDays}) or (g.state = 'CANCELLED' and g.planned_start = ${startOf(heldOn)})) limit 1`)) !== undefined
 
 /** Stores the record with its verdicts and digest. @returns its id */
 export async function insertImportedGathering(ctx: Context, organisation: Node, gathering: ImportedGathering): Promise<string> {

@@ -40,6 +40,7 @@ export {
   findSameGathering,
   type ImportedGathering,
   insertImportedGathering,
+  wasImportCorrected,
 } from './imported.ts'
 export { deriveGuestId } from './guests.ts'
 export { refreshRosters } from './projections.ts'

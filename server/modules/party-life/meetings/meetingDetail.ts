@@ -51,7 +51,7 @@ export async function getGatheringDetail(ctx: Context, organisation: MeetingScop
   const confirmers = row.state === 'DRAFT_MINUTES' && ctx.caller.account !== null ? await confirmersOf(ctx, organisation, gathering) : []
   return {
     ...row,
-    ...(confirmedStates.includes(row.state) ? {} : { expected: headcount.expected, present: headcount.present }),
+    ...(confirmedStates.includes(row.state) || row.imported === true ? {} : { expected: headcount.expected, present: headcount.present }),
     // Older records lack these fields.
     speeches: row.speeches.map((speech) => ({ ...speechDefaults, ...speech })),
     resolutions: row.resolutions.map((resolution) => ({ ...resolutionDefaults, ...resolution })),

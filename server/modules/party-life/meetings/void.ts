@@ -1,7 +1,7 @@
 /** Voids the record of a gathering that did not take place, or was entered twice. It stays readable as cancelled, and counts nowhere. */
 import { randomUUID } from 'node:crypto'
 import type { ReturnsOf } from '#contract/operation'
-import { segmentKinds } from '#contract/party-life/meetings'
+import { segmentName } from '#contract/party-life/meetings'
 import * as recording from '#contract/party-life/record'
 import {
   type Context,
@@ -25,8 +25,9 @@ import { assertStepAllowed } from './states.ts'
 
 export type CorrectionPreview = ReturnsOf<typeof recording.previewGatheringCorrection>
 
-function describeLostCounts({ segments, present, resolutions }: StoredGathering): LocalizedText[] {
-  const kinds = segments.map(({ kind }) => segmentKinds.words[kind])
+function describeLostCounts(gathering: StoredGathering): LocalizedText[] {
+  const { segments, present, resolutions } = gathering
+  const kinds = segments.map(({ kind }) => segmentName(kind, gathering))
   return [
     {
       zh: `不再计入${kinds.map(({ zh }) => zh).join('、')}的次数，${present}人的到会记录和学时一并扣除。`,

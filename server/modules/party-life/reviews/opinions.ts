@@ -194,6 +194,6 @@ export async function amendClosedReview(
   const addsExcellent = field === 'grade' && grade === 'EXCELLENT' && person.grade !== grade
   const overReason = await getOverReason(ctx, review, addsExcellent, input.overReason)
   await ctx.query(sql`update reviews.review set over_reason = ${overReason}, version = version + 1 where ${ofReview(review)}`)
-  await notifyReviewedMembers(ctx, branch, year, [person], 'amended', `:${id}`)
+  if (change.old !== change.new) await notifyReviewedMembers(ctx, branch, year, [person], 'amended', `:${id}`)
   ctx.happened('reviews.review.amended', branch, input.memberId, { data: { year, field: input.field } })
 }

@@ -169,7 +169,10 @@ function writeAttachments(pdf: PdfDocument, { files }: Gathering, photos: Record
 /** @param photos printed below the list of attachments; any other file is only named */
 export function writeMinutes(pdf: PdfDocument, gathering: Gathering, reader: ReaderOptions, photos: RecordPhotos = new Map()): void {
   const isConfirmed = isConfirmedRecord(gathering)
-  pdf.title(gathering.organisationName, `${kindsOf(gathering)}记录${isConfirmed ? '' : '（未确认稿）'}`)
+  pdf.title(
+    gathering.organisationName,
+    `${kindsOf(gathering)}记录${isConfirmed ? '' : gathering.state === 'CANCELLED' ? '（已撤销）' : '（未确认稿）'}`,
+  )
   pdf.table([70, 154, 70, 154], summaryRows(gathering, reader))
   if (gathering.lateEntry) {
     pdf.gap(8)

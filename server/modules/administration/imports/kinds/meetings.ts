@@ -11,6 +11,7 @@ import {
   getRecordStartDays,
   type ImportedGathering,
   insertImportedGathering,
+  wasImportCorrected,
 } from '#modules/party-life/meetings'
 import { type Context, type Node, sql } from '#platform'
 import { hasLimitedAudience, kindsWithDuties } from '#rules'
@@ -113,6 +114,14 @@ async function planRow(ctx: Context, organisation: Node, row: MeetingRow, goLive
       return failedRow(rowError('kinds', `${zh}，请去掉已有的类型。`, `${en}. Remove its types from this row.`))
     const isEqual = same.title === row.title && same.expected === gathering.expected && same.present === gathering.present
     return { outcome: 'unchanged', display, problems: isEqual ? [] : [rowWarning(null, `${zh}，保留原记录。`, `${en} and is kept.`)] }
+  }
+  if (await wasImportCorrected(ctx, organisation, gathering)) {
+    const warning = rowWarning(
+      null,
+      '该会议此前已导入，其后已撤销或更正日期，不再导入。',
+      'This meeting was imported before, and then voided or given another day. It is skipped.',
+    )
+    return { outcome: 'unchanged', display, problems: [warning] }
   }
   const dayError = await findDayError(ctx, organisation, row.heldOn, goLiveOn)
   if (dayError !== undefined) return failedRow(dayError)
