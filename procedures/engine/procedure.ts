@@ -372,9 +372,11 @@ export type Correction =
 
 /**
  * Which steps of a procedure an office can void: `all`, all `except` some, or, without that list, none. `remedy` tells the user what to do
- * about the other steps.
+ * about the other steps. `onlyIf` limits voiding to cases with these answers. `anytime` lifts the time limit after the case has closed.
  */
-export type Voiding = 'all' | { except?: readonly string[]; remedy: LocalizedText }
+export type Voiding =
+  | 'all'
+  | { except?: readonly string[]; onlyIf?: Readonly<Record<string, string>>; anytime?: true; remedy: LocalizedText }
 
 /** The step name of a timeline entry that corrects an earlier one, whose id is its answer `correctedEntryId`. No definition may use it. */
 export const correctionStep = 'entryCorrected'

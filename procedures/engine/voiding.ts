@@ -22,8 +22,17 @@ const undeclaredRemedy = say(
   'Steps of this procedure cannot be voided. Contact the administrator.',
 )
 
-/** Returns what to do instead if a step cannot be voided, or undefined if it can. */
-export function findVoidingRemedy({ voiding }: { voiding?: Voiding }, step: string): LocalizedText | undefined {
+/**
+ * Returns what to do instead if a step cannot be voided, or undefined if it can.
+ * @param answers those of a case; without them, the result holds for at least one case of the procedure
+ */
+export function findVoidingRemedy(
+  { voiding }: { voiding?: Voiding },
+  step: string,
+  answers?: Readonly<Record<string, unknown>>,
+): LocalizedText | undefined {
   if (voiding === undefined) return undeclaredRemedy
-  return voiding === 'all' || voiding.except?.includes(step) === false ? undefined : voiding.remedy
+  if (voiding === 'all') return undefined
+  const applies = answers === undefined || Object.entries(voiding.onlyIf ?? {}).every(([field, value]) => answers[field] === value)
+  return applies && voiding.except?.includes(step) === false ? undefined : voiding.remedy
 }

@@ -92,7 +92,13 @@ export const standing = procedure({
     meeting: { vote: { words: say('支部大会表决', 'Branch vote'), type: 'text', brought: true } },
     reason: { reason: { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } },
   },
-  voiding: { remedy: remedies.ledger },
+  // A suspension of voting rights is kept out of the ledger, which more people can read, so it is voided in its case.
+  voiding: {
+    except: ['sort', 'voted', 'refuse', 'withdraw', 'depart'],
+    onlyIf: { what: 'RIGHTS_REST' },
+    anytime: true,
+    remedy: remedies.ledger,
+  },
   opens: { by: 'branch', form: 'ask', state: 'WRITTEN' },
   correction: { voidedState: 'WITHDRAWN', dayField: 'on' },
   states: {

@@ -49,7 +49,14 @@ export async function correctChange(
   await withApproval(office.admin, () => office.secretary.call(correctMemberChange, { params, body: { reason: '录入有误', ...body } }))
 }
 
-const followUpJobs = ['persons.applyDeath', 'members.undoConsequences', 'cases.applyDeparture', 'admission.follow', 'transfers.look']
+const followUpJobs = [
+  'persons.applyDeath',
+  'members.undoConsequences',
+  'cases.applyDeparture',
+  'admission.follow',
+  'transfers.look',
+  'standing.removeSuspension',
+]
 
 /** Runs the projections and jobs that follow a member's change or its correction. */
 export async function settleMemberChanges(testApp: TestApp): Promise<void> {

@@ -23,6 +23,7 @@ import {
   getPendingAction,
   getAwaitedSides,
   resolveTimeLimit,
+  findVoidingRemedy,
   parseVoidedName,
   voidingStep,
 } from '#procedures'
@@ -162,10 +163,12 @@ const correctionNotice: LocalizedText = {
   en: 'If the person or the date is wrong, void or correct the entry under the branch’s “Member changes”.',
 }
 
-const isCorrectable = ({ caller: { post } }: Context, { defined: { correction, states }, life }: CaseDetail): boolean =>
+/** A case whose step can be voided has made no ledger entry. */
+const isCorrectable = ({ caller: { post } }: Context, { defined, defined: { correction, states }, life, rows }: CaseDetail): boolean =>
   correction !== undefined &&
   !('remedy' in correction) &&
   states[getCaseState(life)]?.end === 'done' &&
+  findVoidingRemedy(defined, rows.at(-1)?.step ?? '', life.answers) !== undefined &&
   post !== null &&
   holds(post.role, 'correct:member')
 

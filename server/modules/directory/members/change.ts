@@ -192,7 +192,7 @@ export async function changeMemberStatus(
 }
 
 /** Records a period without voting rights. It ends the period running on `from`, so it can restore rights early. Later periods stay. */
-async function recordRightsSuspension(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
+export async function recordRightsSuspension(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
   const matchesMember = sql`county = ${county} and member_id = ${memberId}`
   await ctx.query(sql`delete from members.rest where ${matchesMember} and from_day = ${from}`)
   await ctx.query(

@@ -1,9 +1,11 @@
 /** Tests that a wrong step of an admission can be taken back, with what it wrote into the member record. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { openCase } from '#contract/core/cases'
 import { getMember, transferMember } from '#contract/directory/members'
 import { listAdmissions } from '#contract/membership/admission'
+import { rosterOf } from '#modules/directory/members'
 import { sql } from '#platform'
-import { dayOf } from '#rules'
+import { addDays, dayOf } from '#rules'
 import { createTestApp, type TestApp } from '#test-app'
 import {
   type AdmissionActors,
@@ -14,6 +16,7 @@ import {
   settleAdmissions,
 } from '../../../test/drivers/admission.ts'
 import { correctChange, previewOwnStep, recordStatusChange, settleMemberChanges, voidOwnStep } from '../../../test/drivers/corrections.ts'
+import { branchCaseRequest, takeCaseStep } from '../../../test/drivers/standing.ts'
 
 const stepNumber = { filing: 4, assignMentors: 5, approval: 17, report: 18, place: 19, fullApproval: 24, archive: 25 }
 let testApp: TestApp
@@ -77,6 +80,22 @@ test('a wrong approval is voided with its ledger entry once the later steps are,
   await correctChange(actors, memberId, 'MADE_FULL')
   await settleMemberChanges(testApp)
   expect(await snapshot(id)).toEqual(beforeFull)
+})
+
+test('a voided suspension gives no vote for the days before full membership was approved', async () => {
+  const { id, memberId, name } = await applyForAdmission(actors, '误录试权', '2022-01-10')
+  const { next } = await advanceAdmission(actors, id, stepNumber.fullApproval)
+  const approvedOn = addDays(next?.earliest?.day ?? '', 20)
+  await advanceAdmission(actors, id, stepNumber.archive, approvedOn)
+  const on = addDays(approvedOn, -10)
+  const answers = { member: { memberId, name }, what: 'RIGHTS_REST', on, until: addDays(on, 365), document: '金纪〔2024〕1号' }
+  const suspension = await actors.secretary.call(openCase, branchCaseRequest(actors.branch, 'standing', answers))
+  await takeCaseStep(actors.admin, actors.committee, suspension.id, 'approve')
+  await voidOwnStep(atCommittee(), suspension.id)
+  await settleMemberChanges(testApp)
+  const hasVote = async (day: string) =>
+    (await testApp.inside((ctx) => rosterOf(ctx, actors.branch, { day }))).find((each) => each.memberId === memberId)?.hasVote
+  expect([await hasVote(addDays(approvedOn, -1)), await hasVote(approvedOn)]).toEqual([false, true])
 })
 
 test('a voided death does not prevent voiding an earlier step, and the admission still moves with its candidate', async () => {

@@ -38,6 +38,7 @@ import {
   getMemberForNewCase,
   getPassedVote,
 } from './checks.ts'
+import { voidedSuspensionHooks } from './voidedSuspensions.ts'
 
 /** Removes the reason from the answer: `SUSPENDED_LOST` becomes `SUSPENDED`. */
 const kindOf = (what: string) => what.replace(/^(SUSPENDED|REMOVED)_.*/, '$1') as Decision['kind'] | 'RIGHTS_REST'
@@ -194,6 +195,7 @@ async function findCorrectionObstacle(ctx: Context, detail: CaseDetail, on: stri
 }
 
 export const statusChangeHooks: Partial<StepHooks> = {
+  ...voidedSuspensionHooks,
   isOffered,
   findCorrectionObstacle,
   warnings: async (ctx, detail) => [...(await listDayWarnings(ctx, detail)), ...(await listLaterAttendanceWarnings(ctx, detail))],

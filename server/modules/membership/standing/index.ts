@@ -7,11 +7,13 @@ import { assertNoPendingDecision, voteGatheringUse } from './checks.ts'
 import { statusChangeHooks } from './changes.ts'
 import { dispositionHooks } from './dispositions.ts'
 import { listDecisionTasks } from './tasks.ts'
+import { removeSuspensionJob } from './voidedSuspensions.ts'
 
 export const standing: Module = {
   name: 'standing',
   tables: [],
   tasks: listDecisionTasks,
+  jobs: (services) => [removeSuspensionJob(services)],
   hooks: [
     transferGuardHook.implement(assertNoPendingDecision),
     caseStepsHook.implement('standing', statusChangeHooks),

@@ -2,8 +2,11 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { getCasePaper, getMyCasePaper } from '#contract/core/caseDocuments'
+import { voidStep } from '#contract/core/caseCorrections'
 import * as cases from '#contract/core/cases'
 import { getMember, putMember, putStanding, transferMember } from '#contract/directory/members'
+import { getGathering } from '#contract/party-life/meetings'
+import { listNotifications } from '#contract/portal/notifications'
 import { amendGathering, voidGathering } from '#contract/party-life/record'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
@@ -14,6 +17,8 @@ import { addDays, dayOf, formatDay } from '#rules'
 import { standingVectors } from '#rules/vectors'
 import { admissionApplication, nextApplicantIdentityNumber } from '../../../test/drivers/admission.ts'
 import { withApproval } from '../../../test/drivers/approvals.ts'
+import { previewOwnStep, settleMemberChanges, voidOwnStep } from '../../../test/drivers/corrections.ts'
+import { beginThemeDay } from '../../../test/drivers/gathering.ts'
 import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 import { createTestGroup } from '../../../test/fixtures/group.ts'
 import { memberBody, registerMembers } from '../../../test/drivers/membership.ts'
@@ -193,6 +198,69 @@ test('a backdated suspension of voting rights leaves a later one in force', asyn
   await openAndApprove(member, 'RIGHTS_REST', { on: '2032-05-01', until: '2033-04-30', document: '金纪〔2032〕8号' })
   const rosters = await Promise.all(['2032-06-01', '2033-06-01', '2034-02-10'].map((day) => findOnRoster(member, day)))
   expect(rosters).toMatchObject([{ hasVote: false }, { hasVote: true }, { hasVote: false }])
+})
+
+describe('voiding the approval of a suspension of voting rights', () => {
+  const suspend = (member: Member, on: string, until: string) =>
+    openAndApprove(member, 'RIGHTS_REST', { on, until, document: '金纪〔2034〕9号' })
+  const atTown = () => ({ person: committee, organisationId: town.id })
+  const votes = (member: Member, ...days: string[]) => Promise.all(days.map(async (day) => (await findOnRoster(member, day))?.hasVote))
+  async function voidSuspension(caseId: string) {
+    const voided = await voidOwnStep(atTown(), caseId, '选错了党员')
+    await settleMemberChanges(testApp)
+    return voided
+  }
+
+  test('gives the vote back months later, also at a running meeting, voids the document and tells the member', async () => {
+    await setDay('2034-02-10')
+    const member = await createMember()
+    const { id, entries } = await suspend(member, '2034-02-01', '2035-01-31')
+    await setDay('2034-08-10')
+    const own = await testApp.signIn('MEMBER', branch, member)
+    const { params } = await beginThemeDay(recorder, branch)
+    const hasVoteAtMeeting = async () =>
+      (await secretary.call(getGathering, { params })).roster.find(({ memberId }) => memberId === member.memberId)?.hasVote
+    expect(await hasVoteAtMeeting()).toBe(false)
+    const { effects } = await previewOwnStep(atTown(), id)
+    expect(effects.map(({ zh }) => zh).join()).toMatch(/《党籍变动批复》作废.*2034年2月1日至2035年1月31日的表决权/)
+    const approval = { organisationId: branch.id, caseId: id, entryId: entries.at(-1)?.id ?? '' }
+    expect(await secretary.call(cases.getCase, { params: { organisationId: branch.id, caseId: id } })).not.toHaveProperty('notice')
+    expect((await secretary.refusal(voidStep, { params: approval, body: { reason: '选错了党员' } })).code).toBe('WRONG_STATE')
+
+    expect((await voidSuspension(id)).state).toBe('ASKED')
+    expect([await votes(member, '2034-02-01', '2035-01-31'), await hasVoteAtMeeting()]).toEqual([[true, true], true])
+    expect(await getRecord(member)).toMatchObject({ counts: true, rightsSuspendedUntil: null, changes: [{ kind: 'REGISTERED' }] })
+    expect((await secretary.ask(getCasePaper, { params: approval })).status).toBe(404)
+    expect((await own.call(listNotifications)).items.map(({ body }) => body.zh).join()).toContain('已撤销')
+  })
+
+  test('restores the suspensions that it had shortened or replaced', async () => {
+    const member = await createMember()
+    await suspend(member, '2033-01-01', '2033-12-31')
+    await suspend(member, '2034-03-01', '2035-02-28')
+    const shortening = await suspend(member, '2033-06-01', '2033-06-02')
+    const replacing = await suspend(member, '2034-03-01', '2034-03-02')
+    const days = ['2032-12-31', '2033-12-31', '2034-01-01', '2034-08-10']
+    await voidSuspension(shortening.id)
+    expect(await votes(member, ...days)).toEqual([true, false, true, true])
+    await voidSuspension(replacing.id)
+    expect(await votes(member, ...days)).toEqual([true, false, true, false])
+    expect(await getRecord(member)).toMatchObject({ counts: false, rightsSuspendedUntil: '2035-02-28' })
+  })
+
+  test('reaches a member who has since moved to another county', async () => {
+    const [member, to] = [await createMember(), testApp.node('丙村党支部')]
+    const { id } = await suspend(member, '2034-02-01', '2035-01-31')
+    await testApp.inside((ctx) => transferMembersToBranch(ctx, branch, to, [member.memberId], { on: '2034-08-01', paper: '' }))
+    await voidSuspension(id)
+    expect(await votes(member, '2034-03-01')).toEqual([true])
+    expect(await testApp.inside((ctx) => rosterOf(ctx, to, { day: '2034-08-10' }))).toMatchObject([{ hasVote: true }])
+  })
+
+  test('is the only approval that is voided in its case', async () => {
+    const { id } = await openAndApprove(await createMember(), 'DIED', { on: '2034-08-01' })
+    expect((await previewOwnStep(atTown(), id)).obstacle?.zh).toContain('变动记录')
+  })
 })
 
 test('a new full member votes from the approval date, although seniority counts from the end of probation', async () => {

@@ -124,7 +124,9 @@ export async function findReturnObstacle(ctx: Context, services: Services, plan:
   if (later !== undefined) return describeLaterEntry(before, later)
   const today = dayOf(ctx.now)
   const days = ruleInteger('CASE-VOIDING', 'days', { on: today, at: before.county })
-  if (before.closedOn !== null && addDays(before.closedOn, days) < today)
+  const { voiding } = before.defined
+  const hasTimeLimit = typeof voiding !== 'object' || voiding.anytime !== true
+  if (hasTimeLimit && before.closedOn !== null && addDays(before.closedOn, days) < today)
     return {
       zh: `办结已超过${days}天，不能撤销。请重新申请；已发证照的，由发证单位撤销证照。`,
       en: `The case closed more than ${days} days ago. Apply again; the issuing office can revoke a certificate.`,
@@ -138,7 +140,7 @@ export async function findReturnObstacle(ctx: Context, services: Services, plan:
 
 /** Returns why an office cannot void this step, with the way forward. */
 export const findVoidingObstacle = async (ctx: Context, services: Services, plan: VoidingPlan): Promise<LocalizedText | undefined> =>
-  findVoidingRemedy(plan.before.defined, plan.entry.step) ?? findReturnObstacle(ctx, services, plan)
+  findVoidingRemedy(plan.before.defined, plan.entry.step, plan.before.life.answers) ?? findReturnObstacle(ctx, services, plan)
 
 /** Lists the titles of the documents that the voided entries issued. */
 export const listVoidedDocuments = ({ before, voided }: VoidingPlan): LocalizedText[] =>
