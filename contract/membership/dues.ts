@@ -156,6 +156,17 @@ export const putEntry = operation({
   ],
 })
 
+export const recountReversal = operation({
+  id: 'dues.recountReversal',
+  method: 'PUT',
+  path: `${ledgerPath}/entries/:entryId/counted-day`,
+  summary: { zh: '将跨年的冲销计入原交费年度', en: 'Count a reversal of dues in the year of its payment' },
+  access: ledgerAccess,
+  params: idParams('organisationId', 'entryId'),
+  returns: Done,
+  fails: [...clerkErrors, 'NOT_FOUND', 'WRONG_STATE'],
+})
+
 export const getAccount = operation({
   id: 'dues.getAccount',
   method: 'GET',
@@ -232,6 +243,7 @@ export const auditNames = {
   'dues.account.set': { zh: '登记党费专户', en: 'Set the dues account' },
   'dues.assessment.set': { zh: '核定党费', en: 'Assess dues' },
   'dues.clerks.named': { zh: '设置党费管理员', en: 'Assign dues clerks' },
+  'dues.entry.recounted': { zh: '将党费冲销计入原年度', en: 'Count a dues reversal in the year of its payment' },
   'dues.entry.reversed': { zh: '冲销党费账目', en: 'Reverse a dues entry' },
   'dues.entry.written': { zh: '登记党费账目', en: 'Record a dues entry' },
   'dues.getAccount': { zh: '查看党员交费记录', en: 'View a member’s dues' },

@@ -177,6 +177,8 @@ export const DuesBook = z.object({
   money: z.object({ balance: z.int(), toRemit: z.int(), central: z.int(), toUse: z.int() }).nullable(),
   /** The latest entries that do not concern a member. */
   entries: z.array(DuesEntry),
+  /** For the fee clerk only: reversals of earlier releases that count in a later year than their payment, which counts on `paidOn`. */
+  lateReversals: z.array(DuesEntry.pick({ id: true, number: true, name: true, on: true, fen: true }).extend({ paidOn: Day })).optional(),
   remitted: z.array(Remittance),
   incoming: z.array(Remittance),
   publications: z.array(DuesPublication),

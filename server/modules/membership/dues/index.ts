@@ -4,6 +4,7 @@ import { registrationObstacleHook, wrongBranchRecordsHook } from '#modules/direc
 import { openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import { describeDuesSince, findPaymentsOfMember, getDissolutionBlockers } from './ledgerGuards.ts'
+import { lateReversalRule } from './lateReversals.ts'
 import { reliefHooks } from './relief.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
@@ -25,6 +26,7 @@ export const dues: Module = {
   tables,
   handlers: routes,
   subjects: [duesSubject, arrearsSubject],
+  qualityRules: [lateReversalRule],
   tasks: listDuesTasks,
   hooks: [
     caseStepsHook.implement('dues-relief', reliefHooks),

@@ -17,6 +17,7 @@ import {
 } from './clerks.ts'
 import { listEntries, listRemittances, getBalances } from './entries.ts'
 import { listFormerAccounts } from './formerMembers.ts'
+import { listLateReversals } from './lateReversals.ts'
 import { listBranchProviders } from './providers.ts'
 import { listPublications } from './publish.ts'
 
@@ -94,12 +95,13 @@ export async function getLedgerView(ctx: Context, secrets: Secrets, node: Node):
   }
   ctx.audit({ operation: 'dues.getBook', county: node.county, subjectId: node.id, rows: people.length + (formerPeople?.length ?? 0) })
   if (!book.keeps) return { ...view, money: null, entries: [], remitted: [], incoming: [], below: [] }
-  const [money, entries, remitted, incoming, below] = await Promise.all([
+  const [money, entries, remitted, incoming, below, lateReversals] = await Promise.all([
     getBalances(ctx, node.id, book.collects),
     listEntries(ctx, sql`e.organisation_id = ${node.id} and ${book.collects ? sql`true` : isNotDirectTransfer}`, 200),
     listRemittances(ctx, sql`e.organisation_id = ${node.id} and ${isNotDirectTransfer}`),
     listRemittances(ctx, sql`e.other_id = ${node.id} and ${isNotDirectTransfer}`),
     listLedgersBelow(ctx, node),
+    listLateReversals(ctx, node),
   ])
-  return { ...view, money, entries, remitted, incoming, below }
+  return { ...view, money, entries, remitted, incoming, below, ...(lateReversals.length > 0 && { lateReversals }) }
 }

@@ -8,6 +8,7 @@ import { assessDues } from './assess.ts'
 import { requireClerk, appointClerks, getLedgerSettings, setBankAccount } from './clerks.ts'
 import { collectDues } from './collect.ts'
 import { getEntry } from './entries.ts'
+import { recountReversal } from './lateReversals.ts'
 import { createPaymentOrder, payForTest, handlePaymentCallback } from './orders.ts'
 import { prepareLedgerExport, writeBankFile, writePublication, writeReceipt } from './documents.ts'
 import { listPublications, publishDues } from './publish.ts'
@@ -41,6 +42,10 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.putEntry, async (ctx, { node, params, body }) => {
     await requireClerk(ctx, node)
     return writeLedgerEntry(ctx, services, node, params.entryId, body)
+  }),
+  handle(contract.recountReversal, async (ctx, { node, params }) => {
+    await requireClerk(ctx, node)
+    return done(recountReversal(ctx, node, params.entryId))
   }),
   handle(contract.getAccount, async (ctx, { node, params: { memberId } }) => {
     await requireClerk(ctx, node)

@@ -1,5 +1,5 @@
 /** A ledger's funds: amounts to remit, receipts from lower and higher organisations, spending, and each entry with its voucher. */
-import { getBankFile, getReceipt, putBankAccount, putEntry, uses } from '#contract/membership/dues'
+import { getBankFile, getReceipt, putBankAccount, putEntry, recountReversal, uses } from '#contract/membership/dues'
 import type { BodyIn } from '#contract/operation'
 import { formatDayWithYear, parseYuanToFen, formatFenAsYuan } from '#rules'
 import { call } from '../../client.ts'
@@ -47,6 +47,7 @@ export function LedgerFunds({ book, organisationId }: LedgerProps) {
   const amount = <DuesField label={t('dues.money.amount')} name="fen" type="money" />
   return (
     <>
+      <LateReversals book={book} organisationId={organisationId} />
       {[true, false].map((isDown) => {
         const rows = incoming.filter(({ isAllotment }) => isAllotment === isDown)
         return (
@@ -147,6 +148,32 @@ export function LedgerFunds({ book, organisationId }: LedgerProps) {
         </details>
       )}
     </>
+  )
+}
+
+/** Offers to count each reversal of an earlier release in the year of its payment. */
+function LateReversals({ book: { lateReversals = [] }, organisationId }: LedgerProps) {
+  const t = useT()
+  if (lateReversals.length === 0) return null
+  return (
+    <section className="card wait-edge">
+      <h2>{t('dues.money.lateReversals')}</h2>
+      <p className="quiet">{t('dues.money.lateReversalsHint')}</p>
+      {lateReversals.map(({ id: entryId, number, name, on, fen, paidOn }) => {
+        const [amount, year, from] = [yuan(-fen), paidOn.slice(0, 4), on.slice(0, 4)]
+        const days = { paidOn: t(formatDayWithYear(paidOn)), on: t(formatDayWithYear(on)) }
+        return (
+          <CollapsibleForm
+            key={entryId}
+            title={t('dues.money.lateReversal', { name, amount, ...days })}
+            act={t('dues.money.recount', { year })}
+            send={() => call(recountReversal, { params: { organisationId, entryId } })}
+          >
+            <p>{t('dues.money.recountEffect', { number, amount, year, from })}</p>
+          </CollapsibleForm>
+        )
+      })}
+    </section>
   )
 }
 
