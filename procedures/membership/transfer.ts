@@ -253,6 +253,7 @@ export const transfer = procedure({
         options: {
           STANDING: say('党籍状态变更', 'Membership status changed'),
           MOVED: say('党员已不在转出党委', 'The member has left the sending committee'),
+          CORRECTED: say('介绍信所依据的变动记录已撤销', 'The letter rested on a change that was voided'),
         },
       },
     },

@@ -13,6 +13,7 @@ import { listTransfersInTransit, stuckTasks } from './inTransit.ts'
 import { reportingTasks } from './reporting.ts'
 import { tables } from './tables.ts'
 import { organisationTransferHooks } from './organisationTransfer.ts'
+import { wrongLettersHook } from './wrongLetters.ts'
 
 export { findAreaChoice } from './areaChoices.ts'
 
@@ -39,6 +40,7 @@ export const transfers: Module = {
     caseStepsHook.implement('transfer-whole-out', organisationOutboundHooks),
     caseStepsHook.implement('transfer-whole-in', organisationInboundHooks),
     choicesHook.implement('transfers.areas', listAreaChoices),
+    wrongLettersHook,
   ],
   projections: [transferProjection],
   jobs: (services) => [recheckTransfersJob(services)],

@@ -31,6 +31,7 @@ import { endBranchOffices } from '../offices.ts'
 import { encryptPersonalNumbers } from '../personalNumbers.ts'
 import { recountBranch } from '../tallies.ts'
 import { entriesOf, isMove, matterOf } from './changes.ts'
+import { describeWrongDocuments } from './documents.ts'
 import { summarize } from './effects.ts'
 import type { Plan } from './plan.ts'
 import { findLostGroupId, followRecord, restoreGroup, stayAt, undoDeparture } from './stays.ts'
@@ -94,7 +95,8 @@ async function returnFromBranch(ctx: Context, { member: { memberId }, change: { 
   await endSeats(ctx, [memberId], home.path, branch.path, today)
   await movePosts(ctx, [memberId], 'MEMBER', home.id, branch.id, today)
   await recountBranch(ctx, home.county, home.id, home.path)
-  const data = { from: home.id, fromCounty: home.county, on: entry.on, outside: false, settles: false }
+  // As with any transfer, a floating registration and its pass cannot follow to another county.
+  const data = { from: home.id, fromCounty: home.county, on: entry.on, outside: false, settles: home.county !== branch.county }
   ctx.emit({ type: 'members.member.transferred', county: branch.county, nodeId: branch.id, path: branch.path, subjectId: memberId, data })
 }
 
@@ -170,7 +172,11 @@ async function notifyOfCorrection(
   const notice = { kind: 'members.corrected', title, once: `members.corrected:${correctionId}` }
   await notifyAll(ctx, accounts, {
     ...notice,
-    body: joinSentences([summarize(plan), ...describeConsequences(ctx, plan.consequences, 'subject')]),
+    body: joinSentences([
+      summarize(plan),
+      ...describeWrongDocuments(plan.documents),
+      ...describeConsequences(ctx, plan.consequences, 'subject'),
+    ]),
     because: { zh: '涉及您的个人信息。', en: 'This concerns your record.' },
     href: '/me',
   })
@@ -181,7 +187,7 @@ async function notifyOfCorrection(
       officers.filter((officer) => officer !== ctx.account.id && !accounts.includes(officer)),
       {
         ...notice,
-        body: joinSentences([summarize(plan), ...plan.followUps]),
+        body: joinSentences([summarize(plan), ...describeWrongDocuments(plan.documents), ...plan.followUps]),
         because: { zh: `您负责${name}。`, en: `You manage ${name}.` },
         href: '/member-changes',
       },
@@ -195,6 +201,7 @@ export const applyCorrection = (outer: Context, services: Services, plan: Plan, 
     const { member, change, on = change.entry.on, consequences } = plan
     const { memberId } = member
     const { accounts } = await loadMemberAccounts(ctx, services, memberId)
+    for (const document of plan.documents) await document.revoke(ctx)
     await correctRecord(ctx, services, plan, correction)
     await plan.sourceCase?.correct(ctx, correction.reason)
     await rejectApprovals(ctx, sql`t.matter = ${hashOfMatter(correctMemberChange, matterOf(change.entry))}`, '该记录已另行撤销或更正。')

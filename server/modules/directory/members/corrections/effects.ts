@@ -4,6 +4,7 @@ import { type Context, describeConsequences, type LocalizedText } from '#platfor
 import { dayOf, formatDayWithYear } from '#rules'
 import { describeStatusChange } from '../statusText.ts'
 import { isMove } from './changes.ts'
+import { describeWrongDocuments } from './documents.ts'
 import type { Plan } from './plan.ts'
 
 /** Names the change: 张建国2027年10月10日的“去世”记录. */
@@ -67,6 +68,7 @@ function describeFigureEffects(ctx: Context, { change: { entry }, on = entry.on 
 export const describeOtherEffects = (ctx: Context, plan: Plan): LocalizedText[] => [
   ...describeFigureEffects(ctx, plan),
   ...(plan.sourceCase === undefined ? [] : [plan.sourceCase.effect]),
+  ...describeWrongDocuments(plan.documents),
   ...describeConsequences(ctx, plan.consequences, 'officer'),
   ...plan.followUps,
 ]

@@ -20,6 +20,7 @@ import { findLocatedMember, type LocatedMember, type StatusValues } from '../cur
 import { describeDayConflict, findDayConflict } from '../departureDay.ts'
 import { isRestructuring, isWholesale, listLedgerEntries, type StoredEntry } from '../ledger.ts'
 import { cancelsOut, type Change, entriesOf, isMove, restsOn, toChanges } from './changes.ts'
+import { type IssuedDocument, listWrongDocuments } from './documents.ts'
 
 /** The case that decided an entry. */
 export interface SourceCase {
@@ -61,6 +62,8 @@ export interface Plan {
   home: Node
   sourceCase: SourceCase | undefined
   consequences: Consequence[]
+  /** The letters and passes that become void. */
+  documents: IssuedDocument[]
   /** What a person must still put right in the branch of a voided arrival. */
   followUps: LocalizedText[]
   obstacle: LocalizedText | undefined
@@ -208,18 +211,20 @@ async function buildPlan(ctx: Context, services: Services, scope: Scope, memberI
   const recorded = isLast ? await listConsequences(ctx, memberId, entry.recordedAt, next?.entry.recordedAt ?? null) : []
   const changesRoster = isMove(change) || 'membership' in change.earlierStatus
   const otherBranch = arrival && (await getNode(ctx, arrival.organisationId))
+  const status = isPair && !change.isRegistration ? {} : getCorrectedStatus(change, on)
   const plan: Plan = {
     member,
     change,
     on,
     counterChange,
     needlessMoves,
-    status: isPair && !change.isRegistration ? {} : getCorrectedStatus(change, on),
+    status,
     branch: await getNode(ctx, entry.organisationId),
     otherBranch,
     home: await getNode(ctx, member.organisationId),
     sourceCase: await ctx.hooks.find(sourceCaseHook)?.(ctx, services, entry, on),
     consequences: recorded.filter(({ kind }) => changesRoster && (on === undefined || ctx.hooks.find(consequenceHook, kind)?.dependsOnDay)),
+    documents: on === undefined ? await listWrongDocuments(ctx, services, member, status, isPair ? undefined : otherBranch) : [],
     followUps:
       on === undefined && !isPair && otherBranch !== undefined
         ? ((await ctx.hooks.find(wrongBranchRecordsHook)?.(ctx, memberId, otherBranch, dayOf(new Date(entry.recordedAt)))) ?? [])
