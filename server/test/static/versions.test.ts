@@ -26,7 +26,7 @@ const exceptions: Readonly<Record<string, string>> = {
     identity.putOffice identity.suspendAccount imports.cancel imports.dismiss imports.undo incidents.putCommandStep
     incidents.replyToInstruction judging.decide jurisdictions.confirmEmergency knowledge.replyToQuestion meetings.archiveGathering
     meetings.cancelGathering meetings.notifyGathering meetings.openVideo meetings.signInToGathering meetings.startGathering
-    cases.voidStep members.correctMemberChange
+    cases.voidStep dues.recountReversal members.correctMemberChange
     members.transferMember news.decideSubmission notifications.readNotification partners.answerOrder partners.moveGiven
     partnerships.claimWish privacy.answerPrivacyRequest provisions.confirmDefaults quality.confirmRecord ratings.putMyRating
     ratings.putRating ratings.putReceiptRating reports.answerReport reviews.putBallot reviews.putMyToken services.confirmCatalogue

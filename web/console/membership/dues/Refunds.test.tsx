@@ -4,7 +4,7 @@ import { checkPayment, startPayment } from '#contract/administration/payments'
 import { getMyDues, putMyOrder } from '#contract/membership/dues'
 import { demoId } from '#modules/directory/organisations'
 import { formatFenAsYuan } from '#rules'
-import { appointDuesClerks, assessDues } from '../../../../server/test/drivers/dues.ts'
+import { addDuesEntry, appointDuesClerks, assessDues, collectDues } from '../../../../server/test/drivers/dues.ts'
 import texts from '../../../shared/i18n/zh/console.json'
 import { click, fill, setUpPages } from '../../../test/renderPages.tsx'
 import { Console } from '../../Console.tsx'
@@ -13,7 +13,7 @@ import { registerFeatures } from '../../ui/navigation.ts'
 import { pathTo } from '../../ui/urls.ts'
 
 registerFeatures(features)
-const { render, signInApi } = setUpPages(<Console />, { console: texts })
+const { render, refetch, signInApi } = setUpPages(<Console />, { console: texts })
 
 /** Pays a member's first unpaid month with the demo's merchant. @returns the payment's number and its amount in 分 */
 async function payDues(): Promise<{ transactionId: string; fen: number }> {
@@ -68,4 +68,28 @@ test('a committee’s clerk refunds a payment by its number, after a wrong amoun
   await screen.findByText('确认退款')
   submit('确认退款')
   await screen.findByText(/不会重复退款/)
+})
+
+test('a branch’s clerk sees what counting an old reversal in its payment’s year changes, and submits it', async () => {
+  const [secretary, branch] = [await signInApi('李阿普', 'BRANCH_SECRETARY'), { id: demoId('branch', '隔界村'), county: '532530' }]
+  await appointDuesClerks(secretary, branch)
+  await assessDues(secretary, branch, secretary.memberId, { fen: 200_000, reason: '收入变化' })
+  const [payment] = await collectDues(secretary, branch, [secretary.memberId])
+  const { id, number, name } = await addDuesEntry(secretary, branch, { kind: 'REVERSAL', entryId: payment?.entryId ?? '', note: '记错人' })
+  await render(`/console${pathTo(branch.id, 'dues')}?part=money`, '李阿普')
+  // Only an earlier release could store such a reversal, so the test adds it to the server's answer.
+  const lateReversals = [{ id, number, name, fen: -1000, on: '2026-01-10', paidOn: '2025-12-20' }]
+  const [realFetch, statuses] = [fetch, [] as number[]]
+  vi.stubGlobal('FormData', FormValues)
+  vi.stubGlobal('fetch', async (...request: Parameters<typeof fetch>) => {
+    const response = await realFetch(...request)
+    if (response.url.endsWith(`${id}/counted-day`)) statuses.push(response.status)
+    return response.url.endsWith('/dues') ? Response.json({ ...((await response.json()) as object), lateReversals }) : response
+  })
+  await screen.findByText('近期明细')
+  await refetch()
+  await click(await screen.findByText(/2025年12月20日交纳的10.00/))
+  await screen.findByText(/2025年的党费收入减少10.00.*2026年增加10.00/)
+  submit('计入2025年')
+  await expect.poll(() => statuses).toEqual([200])
 })
