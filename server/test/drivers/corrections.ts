@@ -56,6 +56,7 @@ const followUpJobs = [
   'cases.applyDeparture',
   'admission.follow',
   'transfers.look',
+  'standing.removeSuspension',
 ]
 
 /** Runs the projections and jobs that follow a member's change or its correction. */

@@ -13,6 +13,7 @@ import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 import { listFloatingTasks } from './pendingSteps.ts'
 import { floatingSubject, qualityRules } from './subject.ts'
+import { wrongPassesHook } from './wrongDocuments.ts'
 
 export { isRegisteredOut, findOwnRegistration, getRegistrationAt as findRegistration, registrationGuard } from './parties.ts'
 export { verifyPartnerFile, signFile } from './exchange.ts'
@@ -37,6 +38,7 @@ export const floating: Module = {
     openWorkHook.implement('floating', findGuestBlockers),
     removedContacts.hook,
     closedRegistrationsHook,
+    wrongPassesHook,
   ],
   projections: [registrationsProjection, participationsProjection, settledGuestsProjection],
   jobs: (services) => [...jobs, settleGuestsJob(services)],
