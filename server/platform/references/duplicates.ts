@@ -27,9 +27,9 @@ const listTargets = <Policy extends MergeRule['policy']>(ctx: Context, policy: P
   )
 
 /** Returns why the duplicate cannot be merged, with the way forward. The caller must be able to see all of its rows. */
-export async function findMergeObstacle(ctx: Context, { duplicateId }: PersonMerge): Promise<LocalizedText | undefined> {
+export async function findMergeObstacle(ctx: Context, merge: PersonMerge): Promise<LocalizedText | undefined> {
   for (const { table, column, rule } of listTargets(ctx, 'block')) {
-    const isFound = sql`select from ${sql.table(table)} t where ${sql.ref(`t.${column}`)} = ${duplicateId} and ${rule.isLive} limit 1`
+    const isFound = sql`select from ${sql.table(table)} t where ${sql.ref(`t.${column}`)} = ${merge.duplicateId} and ${rule.isLive(merge)} limit 1`
     if ((await ctx.find(isFound)) !== undefined) return rule.obstacle
   }
   return undefined
@@ -46,10 +46,16 @@ function isFollowing({ table, column, rule }: Target<RuleOf<'follow'>>, { keptId
 export async function describeMerge(ctx: Context, merge: PersonMerge): Promise<LocalizedText[]> {
   const effects: LocalizedText[] = []
   for (const target of listTargets(ctx, 'follow')) {
-    if (target.rule.describe === undefined) continue
+    const { table, column, rule } = target
+    const findLoss = (isLost: RawBuilder<boolean>) =>
+      ctx.find(sql`
+        select from ${sql.table(table)} t join ${sql.table(table)} o on ${rule.isSame ?? sql`false`} and ${isLost}
+        where ${sql.ref(`t.${column}`)} = ${merge.duplicateId} and ${sql.ref(`o.${column}`)} = ${merge.keptId} limit 1`)
+    if (rule.loss !== undefined && (await findLoss(rule.loss.isLost)) !== undefined) effects.push(rule.loss.warning)
+    if (rule.describe === undefined) continue
     const { count } = await ctx.get(sql<{ count: number }>`
-      select count(*)::int as count from ${sql.table(target.table)} t where ${isFollowing(target, merge)}`)
-    if (count > 0) effects.push(target.rule.describe(count))
+      select count(*)::int as count from ${sql.table(table)} t where ${isFollowing(target, merge)}`)
+    if (count > 0) effects.push(rule.describe(count))
   }
   for (const { rule } of listTargets(ctx, 'custom')) effects.push(...(await rule.describe(ctx, merge)))
   return effects

@@ -86,11 +86,13 @@ export type MergeRule =
       isSame?: RawBuilder<boolean>
       /** Words the number of rows for the preview. A request must be able to read them. */
       describe?: (count: number) => LocalizedText
+      /** Warns in the preview if a row `t` that stays says more than `o`, such as a later month. A request must be able to read both. */
+      loss?: { isLost: RawBuilder<boolean>; warning: LocalizedText }
       /** Default: `job`. */
       phase?: MergePhase
     }
   /** @param isLive SQL condition on the duplicate's row `t` */
-  | { policy: 'block'; isLive: RawBuilder<boolean>; obstacle: LocalizedText }
+  | { policy: 'block'; isLive: (merge: PersonMerge) => RawBuilder<boolean>; obstacle: LocalizedText }
   | {
       policy: 'custom'
       phase: MergePhase
@@ -106,7 +108,7 @@ export interface PersonReference {
   rules: readonly PersonRule[]
   /** Why it needs no rule. */
   reason?: string
-  /** Required of every column named `member_id`. */
+  /** Required of every column that holds a subject. */
   onMerge?: readonly MergeRule[]
 }
 

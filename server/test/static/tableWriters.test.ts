@@ -87,6 +87,7 @@ const recordWriters: Writers = {
     'directory/members/applicants.ts': 'ends an application or corrects its past stages',
     'directory/members/corrections/apply.ts': 'gives up or restores the personal numbers',
     'directory/members/corrections/stays.ts': 'sets the group only',
+    'directory/members/duplicates/undo.ts': 'restores the identity number, checked by assertIdentityNumberFree',
     'directory/members/groups.ts': 'sets the group only',
     'directory/members/ledger.ts': 'sets past stages only',
     'directory/members/mobility.ts': 'sets mobility only',

@@ -9,6 +9,7 @@ import {
   areaHistory,
   withMergeRules,
 } from '#platform'
+import { namedMemberMergeRules } from './memberNames.ts'
 import { readCaseFiles } from './storage/fileHolds.ts'
 import { officeReference } from './workflow/mergers.ts'
 import { applicantReference } from './workflow/deaths.ts'
@@ -76,11 +77,7 @@ export const tables: TableDefinition[] = [
       { column: 'phone_sealed', hash: { column: 'phone_hash', kind: 'phone' } },
     ],
     references: {
-      member_id: withMergeRules(namedMemberReference, {
-        policy: 'follow',
-        phase: 'request',
-        describe: (count) => ({ zh: `并入${count}件党务事项。`, en: `Party cases (${count}) are added.` }),
-      }),
+      member_id: withMergeRules(namedMemberReference, ...namedMemberMergeRules),
       identity_hash: personHandledBy('the rules for cases.case find the case through it'),
     },
   },

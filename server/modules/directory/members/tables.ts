@@ -80,7 +80,7 @@ export const tables: TableDefinition[] = [
     references: {
       member_id: withMergeRules(personHistory, {
         policy: 'block',
-        isLive: sql`t.until_day >= platform.today()`,
+        isLive: () => sql`t.until_day >= platform.today()`,
         obstacle: { zh: '表决权已被中止。', en: 'Its voting rights are suspended.' },
       }),
     },

@@ -15,7 +15,7 @@ export const tables: TableDefinition[] = [
         personHandledBy('admission.follow ends or copies the case'),
         {
           policy: 'block',
-          isLive: sql`t.closed_on is null`,
+          isLive: () => sql`t.closed_on is null`,
           obstacle: { zh: '有未办结的发展党员事项，请先办结或终止。', en: 'It has an open admission. Complete or end it first.' },
         },
         { policy: 'follow' },

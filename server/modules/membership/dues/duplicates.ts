@@ -41,4 +41,14 @@ export const assessmentMergeRule: MergeRule = {
 }
 
 /** For 党费交至 of a letter or an import: the duplicate's applies only if the record that stays has none. */
-export const paidUntilMergeRule: MergeRule = { policy: 'follow', isSame: sql`true` }
+export const paidUntilMergeRule: MergeRule = {
+  policy: 'follow',
+  isSame: sql`true`,
+  loss: {
+    isLost: sql`t.paid_until > coalesce(o.paid_until, '')`,
+    warning: {
+      zh: '另一条的“党费交至”月份更晚，但不会并入，其间的党费将显示为未交。确已交纳的，请改为保留另一条。',
+      en: 'The other record is paid until a later month, which is not taken over. Keep that record if those months were paid.',
+    },
+  },
+}

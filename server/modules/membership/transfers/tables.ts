@@ -15,7 +15,7 @@ export const tables: TableDefinition[] = [
       from_path: { to: 'path', rules: [{ on: ['merged'], policy: 'follow', isLive: () => sql`t.is_open` }] },
       member_id: withMergeRules(personHandledBy('transfers.followOthers ends the transfer'), {
         policy: 'block',
-        isLive: sql`t.is_open`,
+        isLive: () => sql`t.is_open`,
         obstacle: { zh: '正在转接组织关系，请先办结或撤回。', en: 'It has an open transfer. Complete or withdraw it first.' },
       }),
     },

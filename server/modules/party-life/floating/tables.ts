@@ -39,7 +39,7 @@ export const tables: TableDefinition[] = [
       area_code: areaHistory,
       member_id: withMergeRules(floatingMember, {
         policy: 'block',
-        isLive: sql`t.state not in ('RETURNED', 'CLOSED')`,
+        isLive: () => sql`t.state not in ('RETURNED', 'CLOSED')`,
         obstacle: { zh: '已登记为流动党员，请先办理返回。', en: 'It is registered as floating. End that registration first.' },
       }),
       contact_id: contactReference,

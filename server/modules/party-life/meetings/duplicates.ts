@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto'
 import { type Context, insert, type MergeRule, type PersonMerge, type RawBuilder, recordConsequence, sql } from '#platform'
 import { getDigestPurpose, isAltered } from './digest.ts'
-import { confirmedStates, startedStates, type StoredGathering } from './read.ts'
+import { confirmedStates, type StoredGathering } from './read.ts'
 
 type Row = Pick<StoredGathering, 'county' | 'id' | 'state' | 'organisationId'> & { path: string }
 
@@ -14,13 +14,16 @@ const consequenceKind = 'meetings.attendance.member_id'
 const selectGatherings = (condition: RawBuilder<unknown>) => sql<Row>`
   select g.county, g.id, g.state, g.organisation_id, g.path from meetings.gathering g where ${condition} order by g.id`
 
-/** SQL: the duplicate is on the roster of `g`, and the record that stays is not, or only the duplicate was present. */
+/** SQL: only the duplicate attended `g`, is on its roster or has asked for leave, or is to chair it. */
 const isGained = ({ county, keptId, duplicateId }: PersonMerge) => sql`
-  g.county = ${county} and g.state = any(${startedStates}::text[]) and g.id in (
+  g.county = ${county} and g.state <> 'CANCELLED' and (g.id in (
     select d.gathering_id from meetings.attendance d
     left join meetings.attendance k on (k.county, k.gathering_id, k.member_id) = (d.county, d.gathering_id, ${keptId}::uuid)
     where d.county = ${county} and d.member_id = ${duplicateId}
-      and (k.member_id is null or (starts_with(d.state, 'PRESENT') and not starts_with(k.state, 'PRESENT'))))`
+      and ((k.member_id is null and d.state <> 'EXPECTED') or (d.state, k.state) = ('LEAVE', 'EXPECTED')
+        or (starts_with(d.state, 'PRESENT') and not starts_with(k.state, 'PRESENT'))))
+    or (g.host_id = ${duplicateId} and g.state <> all(${confirmedStates}::text[])
+      and g.organisation_id = (select organisation_id from members.member where county = ${county} and id = ${keptId})))`
 
 /** A confirmed record gets an amendment and a new digest, unless it was altered, which must stay visible. */
 async function swapMembers(ctx: Context, gathering: Row, { keptId, duplicateId }: PersonMerge, isUndo: boolean): Promise<void> {

@@ -64,7 +64,7 @@ export const tables: TableDefinition[] = [
     values: { reason: exemptionReasons },
     references: {
       organisation_id: nodeHistory,
-      member_id: withMergeRules(exemptedMemberReference, { policy: 'follow', isSame: sql`o.year = t.year` }),
+      member_id: withMergeRules(exemptedMemberReference, { policy: 'follow', isSame: sql`o.year = t.year`, phase: 'request' }),
     },
   },
   {

@@ -38,6 +38,13 @@ export const tables: TableDefinition[] = [
       member_id: withMergeRules(personHistory, {
         policy: 'follow',
         isSame: sql`(o.period, o.title, o.training) = (t.period, t.title, t.training)`,
+        loss: {
+          isLost: sql`t.minutes > o.minutes`,
+          warning: {
+            zh: '同一时期导入的学时只计保留的一条，另一条的更多。应按另一条计的，请改为保留另一条。',
+            en: 'For one period, only the imported hours of the record that stays count. The other has more; keep that one if they are right.',
+          },
+        },
         describe: (count) => ({ zh: `并入${count}条导入的学时。`, en: `Imported study hours (${count} rows) are added.` }),
       }),
     },

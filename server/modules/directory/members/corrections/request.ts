@@ -24,6 +24,7 @@ import { dayOf, listRecordWarnings, maskIdentity, maskPhone } from '#rules'
 import { assertNoPendingDecision, withTreeScope } from '../branchScope.ts'
 import { memberCountDelta } from '../change.ts'
 import { checkDates } from '../dates.ts'
+import { findMerge } from '../duplicates/rows.ts'
 import { recordImpossibleDay } from '../ledger.ts'
 import { assertNoProtectedPost, getApproverPermission, loadMemberAccounts } from '../membership.ts'
 import { parseIdentityNumber } from '../personalNumbers.ts'
@@ -110,6 +111,12 @@ export async function assertVoidAllowed(
 
 /** @throws DomainError WRONG_STATE if voiding a registration would lose what the record holds, and those of `assertVoidAllowed` */
 async function assertCorrectionAllowed(ctx: Context, services: Services, plan: Plan): Promise<void> {
+  if (plan.change.isRegistration && (await findMerge(ctx, sql`kept_id = ${plan.member.memberId} and undone_at is null`)) !== undefined)
+    throw domainError(
+      'WRONG_STATE',
+      '另有记录已并入本条，请先撤销合并。',
+      'Another record was merged into this one. Undo that merge first.',
+    )
   const findObstacle = plan.change.isRegistration ? ctx.hooks.find(registrationObstacleHook) : undefined
   const obstacle = findObstacle && (await withTreeScope(ctx, (treeCtx) => findObstacle(treeCtx, plan.member.memberId)))
   if (obstacle !== undefined) throw domainError('WRONG_STATE', obstacle.zh, obstacle.en)

@@ -4,21 +4,25 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getCase, getMyCase, openCase } from '#contract/core/cases'
 import { listMemberMerges, mergeMembers, previewMemberMerge, undoMemberMerge } from '#contract/directory/memberMerges'
 import { getMember, putMember } from '#contract/directory/members'
+import { decideEnrolments, enrolMembers } from '#contract/education/classes'
 import { putAttendance } from '#contract/party-life/attendance'
-import { getGathering, listMyGatherings } from '#contract/party-life/meetings'
+import { getGathering, listMyGatherings, notifyGathering, putGathering } from '#contract/party-life/meetings'
 import { confirmGathering, putRecord } from '#contract/party-life/record'
+import { getReview, openRatings, putReview } from '#contract/party-life/reviews'
 import { putStudyPlan } from '#contract/party-life/study'
 import { listAgreements } from '#contract/portal/agreements'
 import { listBranchAccounts } from '#modules/membership/dues'
 import { insert, setClock, sql } from '#platform'
-import { createTestApp, type Person, type TestApp } from '#test-app'
+import { createTestApp, type Person, resetClock, type TestApp } from '#test-app'
 import { withApproval } from '../../../../test/drivers/approvals.ts'
-import { type BranchOffice, recordStatusChange, settleMemberChanges } from '../../../../test/drivers/corrections.ts'
+import { type BranchOffice, correctChange, recordStatusChange, settleMemberChanges } from '../../../../test/drivers/corrections.ts'
 import { addDuesEntry, appointDuesClerks, assessDues, collectDues, fetchDuesLedger } from '../../../../test/drivers/dues.ts'
 import { beginThemeDay } from '../../../../test/drivers/gathering.ts'
+import { importFile } from '../../../../test/drivers/importFile.ts'
 import { memberBody } from '../../../../test/drivers/membership.ts'
 import { branchCaseRequest } from '../../../../test/drivers/standing.ts'
 import { fetchYearBalance, lockYear } from '../../../../test/drivers/statistics.ts'
+import { openClass } from '../../../../test/drivers/training.ts'
 import { smallTree } from '../../../../test/harness/tree.ts'
 import { rosterOf } from '../roster.ts'
 
@@ -29,7 +33,7 @@ let branchCount = 0
 
 beforeAll(async () => {
   setClock(new Date('2027-03-10T12:00:00+08:00'))
-  const branches = Array.from({ length: 12 }, (_, n) => ({
+  const branches = Array.from({ length: 20 }, (_, n) => ({
     name: `第${n}支部`,
     kind: 'BRANCH' as const,
     above: '甲镇党委',
@@ -41,7 +45,7 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await testApp.close()
-  setClock(undefined)
+  resetClock()
 })
 
 async function createOffice(): Promise<BranchOffice> {
@@ -277,7 +281,18 @@ test('a merge that would lose something, or join two people, is refused with the
 
   const chain = await createPair()
   await chain.merge()
-  expect(await chain.preview(await register(chain), chain.keptId)).toContain('另有记录已并入')
+  const thirdId = await register(chain)
+  expect(await chain.preview(thirdId, chain.keptId)).toContain('另有记录已并入')
+  await expect(correctChange(chain, chain.keptId, 'REGISTERED')).rejects.toThrow('请先撤销合并')
+  const second = { params: { ...chain.request.params, mergeId: randomUUID() }, body: { duplicateId: thirdId, reason: '又一条' } }
+  await withApproval(admin, () => chain.secretary.call(mergeMembers, second))
+  await expect(chain.undo()).rejects.toThrow('请先撤销最近一次合并')
+
+  const learners = await createPair()
+  const [params, memberIds] = [await openClass(admin, learners.committee.id), [learners.keptId, learners.duplicateId]]
+  await admin.call(enrolMembers, { params, body: { memberIds } })
+  await admin.call(decideEnrolments, { params, body: { memberIds, action: 'ADMIT' } })
+  expect(await learners.preview()).toMatch(/同一培训班.*其中之一。$/)
 })
 
 test('an undo is refused while another record has the duplicate’s identity number', async () => {
@@ -290,4 +305,56 @@ test('an undo is refused while another record has the duplicate’s identity num
   expect(await office.secretary.refusal(undoMemberMerge, { params, body: { reason: '确为两人' } })).toMatchObject({
     code: 'IDENTITY_NUMBER_TAKEN',
   })
+})
+
+test('open meetings and an open review count one person, and both again after the undo', async () => {
+  const pair = await createPair()
+  const { secretary, branch, keptId, duplicateId } = pair
+  const running = await beginThemeDay(secretary, branch)
+  await secretary.call(putAttendance, {
+    params: running.params,
+    body: { rows: [{ memberId: duplicateId, state: 'PRESENT_ONSITE', deviceAt: running.at }] },
+  })
+  const announced = { organisationId: branch.id, gatheringId: randomUUID() }
+  const plan = { title: '党课', segments: [{ id: randomUUID(), kind: 'PARTY_LECTURE' as const }], mode: 'ONSITE' as const }
+  await secretary.call(putGathering, {
+    params: announced,
+    body: { ...plan, hostId: duplicateId, plannedStart: '2027-03-20T09:00:00+08:00' },
+  })
+  await secretary.call(notifyGathering, { params: announced })
+  const review = { organisationId: branch.id, year: '2026' }
+  const { version } = await secretary.call(putReview, { params: review, body: { gatheringId: null } })
+  await secretary.call(openRatings, { params: review, body: { version } })
+  async function read() {
+    const { roster } = await secretary.call(getGathering, { params: running.params })
+    const { people } = await secretary.call(getReview, { params: review })
+    return {
+      roll: Object.fromEntries(roster.map(({ memberId, state }) => [memberId, state])),
+      hostId: (await secretary.call(getGathering, { params: announced })).hostId,
+      reviewed: people.filter(({ hasLeft }) => !hasLeft).length,
+    }
+  }
+  const before = await read()
+  await pair.merge()
+  expect(await read()).toEqual({ roll: { [keptId]: 'PRESENT_ONSITE' }, hostId: keptId, reviewed: 1 })
+  await pair.undo()
+  expect(await read()).toEqual(before)
+})
+
+test('the preview warns of imported dues and hours that the record that stays would lose', async () => {
+  const pair = await createPair()
+  const numbers = [memberBody().identityNumber, memberBody().identityNumber] as const
+  const [keptId, duplicateId] = [await register(pair, { identityNumber: numbers[0] }), await register(pair, { identityNumber: numbers[1] })]
+  const upload = (kind: 'dues' | 'studyHours', head: string[], one: string[], other: string[]) => {
+    const file = [
+      ['姓名', '身份证号', ...head],
+      ['普发兴', numbers[0], ...one],
+      ['普发兴', numbers[1], ...other],
+    ]
+    return importFile(testApp, department, { kind, into: testApp.node('甲县委'), file })
+  }
+  await upload('dues', ['每月党费', '党费交至'], ['10', '2026-10'], ['10', '2027-02'])
+  await upload('studyHours', ['年度', '学时'], ['2026', '4'], ['2026', '30'])
+  expect(await pair.preview(keptId, duplicateId)).toMatch(/另一条的更多.*“党费交至”月份更晚/)
+  expect(await pair.preview(duplicateId, keptId)).not.toContain('另一条的')
 })

@@ -11,6 +11,7 @@ import {
   domainError,
   findMergeObstacle,
   type Job,
+  joinSentences,
   type LocalizedText,
   type Node,
   type PersonMerge,
@@ -20,16 +21,17 @@ import {
 } from '#platform'
 import { formatDayWithYear } from '#rules'
 import { withTreeScope } from '../branchScope.ts'
+import { saveStatus } from '../change.ts'
 import { applyCorrection } from '../corrections/apply.ts'
 import { describeOtherEffects } from '../corrections/effects.ts'
 import { type Plan, planCorrection } from '../corrections/plan.ts'
 import { assertVoidAllowed, lockMember } from '../corrections/request.ts'
+import { findMemberStatus } from '../currentStatus.ts'
 import { loadMemberAccounts } from '../membership.ts'
 import { notifyKeptMember, requireMergeApproval } from './approval.ts'
 import { findMerge, getRecord, type MergedRecord, nameRecord } from './rows.ts'
 
 const say = (zh: string, en: string): LocalizedText => ({ zh, en })
-const keepTheOther = say('也可改为保留这一条。', 'You can also keep this record instead.')
 
 /** Finds why these two cannot be merged in this direction. A slip in typing leaves the name or the birthday alike. */
 async function findPairObstacle(ctx: Context, kept: MergedRecord, duplicate: MergedRecord): Promise<LocalizedText | undefined> {
@@ -47,9 +49,9 @@ async function findPairObstacle(ctx: Context, kept: MergedRecord, duplicate: Mer
       'The records are in different counties. Void the registration of one instead.',
     )
   if ((await findMerge(ctx, sql`kept_id = ${duplicate.id} and undone_at is null`)) !== undefined)
-    return say('另有记录已并入待合并的一条，请改为保留这一条。', 'Another record was merged into the duplicate. Keep that one instead.')
+    return say('另有记录已并入待合并的一条。', 'Another record was merged into the duplicate.')
   if ((await seatsOf(ctx, [duplicate.home.id])).some(({ memberId }) => memberId === duplicate.id))
-    return say('待合并的一条任有班子职务，请改为保留这一条。', 'The duplicate holds a seat. Keep that record instead.')
+    return say('待合并的一条任有班子职务。', 'The duplicate holds a seat.')
   return undefined
 }
 
@@ -83,9 +85,7 @@ async function planMerge(
   kept: MergedRecord,
   duplicate: MergedRecord,
 ): Promise<MergePlan> {
-  const refuse = ({ zh, en }: LocalizedText) => ({
-    obstacle: say(`待合并的一条：${zh}${keepTheOther.zh}`, `The duplicate: ${en} ${keepTheOther.en}`),
-  })
+  const refuse = ({ zh, en }: LocalizedText) => ({ obstacle: say(`待合并的一条：${zh}`, `The duplicate: ${en}`) })
   const pairObstacle = await findPairObstacle(ctx, kept, duplicate)
   if (pairObstacle !== undefined) return { obstacle: pairObstacle }
   const voiding = await planCorrection(ctx, services, duplicate.id, (changes) => changes.find(({ isRegistration }) => isRegistration))
@@ -112,6 +112,22 @@ async function planMerge(
   return { obstacle: null, effects, voiding }
 }
 
+/** Adds the advice to keep the other record, if that is possible. */
+async function planWithAdvice(
+  ctx: Context,
+  services: Services,
+  merge: PersonMerge,
+  kept: MergedRecord,
+  duplicate: MergedRecord,
+): Promise<MergePlan> {
+  const plan = await planMerge(ctx, services, merge, kept, duplicate)
+  if (plan.obstacle === null) return plan
+  const reverse = await planMerge(ctx, services, { ...merge, keptId: duplicate.id, duplicateId: kept.id }, duplicate, kept)
+  return reverse.obstacle === null
+    ? { obstacle: joinSentences([plan.obstacle, say('可改为保留这一条。', 'You can keep this record instead.')]) }
+    : plan
+}
+
 /** @throws DomainError NOT_FOUND */
 export async function previewMerge(
   ctx: Context,
@@ -121,7 +137,7 @@ export async function previewMerge(
 ): Promise<{ effects: LocalizedText[]; obstacle: LocalizedText | null }> {
   const [kept, duplicate] = [await getRecord(ctx, node, memberId), await getRecord(ctx, node, duplicateId)]
   for (const { county, id } of [kept, duplicate]) ctx.audit({ operation: 'members.getMember', county, subjectId: id, rows: 1 })
-  const plan = await planMerge(ctx, services, { county: kept.county, id: '', keptId: memberId, duplicateId }, kept, duplicate)
+  const plan = await planWithAdvice(ctx, services, { county: kept.county, id: '', keptId: memberId, duplicateId }, kept, duplicate)
   return { effects: plan.obstacle === null ? plan.effects : [], obstacle: plan.obstacle }
 }
 
@@ -152,6 +168,12 @@ export async function applyDuplicateMerge(
   await addJob(ctx, followMergeJob.name, { id: merge.id })
 }
 
+/** Undoing the import that added the record then keeps it. */
+async function markEdited(ctx: Context, { county, id, home }: MergedRecord): Promise<void> {
+  const status = await findMemberStatus(ctx, county, id)
+  if (status !== undefined) await saveStatus(ctx, home, id, status)
+}
+
 /**
  * Merges a duplicate into a record once a superior approves. Idempotent.
  * @throws DomainError NOT_FOUND, WRONG_STATE, ID_TAKEN, AGREEMENT_NEEDED
@@ -170,7 +192,7 @@ export async function mergeDuplicate(
   if (done?.keptId === keptId && done.duplicateId === duplicateId) return
   if (done !== undefined) throw new DomainError('ID_TAKEN')
   const merge = { county: kept.county, id, keptId, duplicateId }
-  const plan = await planMerge(ctx, services, merge, kept, duplicate)
+  const plan = await planWithAdvice(ctx, services, merge, kept, duplicate)
   if (plan.obstacle !== null) throw domainError('WRONG_STATE', plan.obstacle.zh, plan.obstacle.en)
   const [from, into] = [nameRecord(duplicate), nameRecord(kept)]
   await requireMergeApproval(ctx, services, {
@@ -181,6 +203,7 @@ export async function mergeDuplicate(
     effects: plan.effects,
   })
   await applyDuplicateMerge(ctx, services, merge, plan.voiding, reason)
+  await markEdited(ctx, kept)
   await notifyKeptMember(
     ctx,
     services,

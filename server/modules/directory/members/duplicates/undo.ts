@@ -58,7 +58,8 @@ async function restoreRecord(
   if (ids.length > 0) await addJob(ctx, 'members.undoConsequences', { memberId: id, ids })
   const { since } = await ctx.get(sql<{ since: string }>`
     select min(on_day) as since from members.change where county = ${county} and member_id = ${id}`)
-  ctx.happened('members.member.corrected', home, id, { data: { since } })
+  // The record that stays may have to return to a roster on which it had taken the duplicate's place.
+  for (const memberId of [id, merge.keptId]) ctx.happened('members.member.corrected', home, memberId, { data: { since } })
 }
 
 /**
@@ -77,6 +78,12 @@ export async function undoDuplicateMerge(
   for (const id of [merge.keptId, merge.duplicateId].toSorted()) await lockMember(ctx, id)
   const [kept, duplicate] = [await getRecord(ctx, node, merge.keptId), await getRecord(ctx, node, merge.duplicateId)]
   if (merge.undoneAt !== null) return
+  if ((await findMerge(ctx, sql`kept_id = ${kept.id} and undone_at is null and merged_at > ${merge.mergedAt}`)) !== undefined)
+    throw domainError(
+      'WRONG_STATE',
+      '此后还合并过其他记录，请先撤销最近一次合并。',
+      'Another record was merged since. Undo the latest merge first.',
+    )
   if (duplicate.formerSealed === null || duplicate.home.ended || duplicate.home.id !== merge.replaced.organisationId)
     throw domainError(
       'WRONG_STATE',
