@@ -146,6 +146,7 @@ export const rowFilters: Readonly<Record<string, string>> = {
   'incidents.incident': 'area_code in (table own_areas)',
   'members.affiliation': `organisation_id in (table own_nodes)
     and (county, member_id) in (select county, id from members.member where organisation_id in (table own_nodes))`,
+  'members.merge': 'duplicate_id in (table own_members)',
   'organisations.organisation': 'id in (table own_nodes)',
   'partners.order': 'case_id in (table own_cases)',
   'payments.bill': ofOwnMerchant,

@@ -229,7 +229,9 @@ test('only the member and the clerk can see the dues base and amount', async () 
     await fellow.call(contract.getMyDues),
     await listNotificationTitles(member),
   ]
-  expect(JSON.stringify(seen).replaceAll(/[\da-f-]{36}/g, '')).not.toMatch(/432|43\.2/)
+  // Ids, hashed versions, voucher numbers and times contain random digits.
+  const withoutRandom = JSON.stringify(seen, (key, value: unknown) => (/^(version|number)$|Version$/.test(key) ? undefined : value))
+  expect(withoutRandom.replaceAll(/[\da-f-]{36}|T[\d:.]+Z/g, '')).not.toMatch(/432|43\.2/)
   expect((await fetchDuesLedger(secretary, branch)).people).toContainEqual(expect.objectContaining({ memberId: one, paidUntil: '2026-06' }))
   const refusals = (who: Person) =>
     Promise.all([

@@ -13,7 +13,7 @@ import { putStudyPlan } from '#contract/party-life/study'
 import { listAgreements } from '#contract/portal/agreements'
 import { listBranchAccounts } from '#modules/membership/dues'
 import { insert, setClock, sql } from '#platform'
-import { createTestApp, type Person, resetClock, type TestApp } from '#test-app'
+import { createTestApp, type Person, type TestApp } from '#test-app'
 import { withApproval } from '../../../../test/drivers/approvals.ts'
 import { type BranchOffice, correctChange, recordStatusChange, settleMemberChanges } from '../../../../test/drivers/corrections.ts'
 import { addDuesEntry, appointDuesClerks, assessDues, collectDues, fetchDuesLedger } from '../../../../test/drivers/dues.ts'
@@ -32,7 +32,6 @@ let department: Person
 let branchCount = 0
 
 beforeAll(async () => {
-  setClock(new Date('2027-03-10T12:00:00+08:00'))
   const branches = Array.from({ length: 20 }, (_, n) => ({
     name: `第${n}支部`,
     kind: 'BRANCH' as const,
@@ -40,13 +39,11 @@ beforeAll(async () => {
     county: '532530',
   }))
   testApp = await createTestApp([...smallTree, ...branches])
+  setClock(new Date('2027-03-10T12:00:00+08:00'))
   admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
   department = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
 })
-afterAll(async () => {
-  await testApp.close()
-  resetClock()
-})
+afterAll(() => testApp.close())
 
 async function createOffice(): Promise<BranchOffice> {
   const branch = testApp.node(`第${branchCount++}支部`)
