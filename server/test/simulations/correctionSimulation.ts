@@ -132,10 +132,10 @@ class Prefecture {
     return booked?.entryId ?? ''
   }
 
-  /** @returns the id of the confirmed record */
+  /** Marks everyone absent, because a day after an attendee's death is refused. @returns the id of the confirmed record */
   async holdMeeting(day: string): Promise<string> {
     const { secretary, branch } = await this.office('甲二')
-    return (await holdThemeDay(await this.who('RECORDER', '甲二'), secretary, branch, 0, `${day}T09:00:00+08:00`)).gatheringId
+    return (await holdThemeDay(await this.who('RECORDER', '甲二'), secretary, branch, Infinity, `${day}T09:00:00+08:00`)).gatheringId
   }
 
   /** Voids a meeting's record, or corrects its day. */

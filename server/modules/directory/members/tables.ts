@@ -71,7 +71,7 @@ export const tables: TableDefinition[] = [
     placement: 'distributed',
     by: 'county',
     open: 'ids, days and officers’ names, read together with members.member',
-    references: { kept_id: personHistory, duplicate_id: personHistory },
+    references: { kept_id: personHistory, duplicate_id: personHistory, replaced: personHistory },
   },
   {
     table: 'members.rest',

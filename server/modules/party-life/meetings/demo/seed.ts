@@ -137,7 +137,7 @@ async function addVoidedRecord(ctx: Context): Promise<void> {
         actual_end, host_name, recorder_name, confirmed_name, agenda, minutes, ${reason}, content_hash from original),
     segments as (
       insert into meetings.segment (county, id, gathering_id, kind, place, planned_start)
-      select s.county, md5(s.id::text)::uuid, ${id}::uuid, s.kind, s.place, s.planned_start
+      select s.county, overlay(s.id::text placing '00000000' from 1)::uuid, ${id}::uuid, s.kind, s.place, s.planned_start
       from original g join meetings.segment s on (s.county, s.gathering_id) = (g.county, g.id))
     insert into meetings.amendment (county, id, gathering_id, at, account_id, by_name, field, old, new, reason)
     select county, ${demoId('amendment', id)}::uuid, ${id}::uuid, confirmed_at, confirmed_account_id, confirmed_name, 'voided', 'CONFIRMED', '', ${reason}
