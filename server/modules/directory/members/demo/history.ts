@@ -26,7 +26,7 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   if (branch === undefined) return
   const original = await ctx.find(sql<Original>`
     select id, name, gender, ethnicity, education, born_on, joined_on, full_member_on from members.member
-    where county = ${branch.county} and organisation_id = ${branch.id} and name = '陈万福' and stage = 'FULL'`)
+    where county = ${branch.county} and organisation_id = ${branch.id} and name = '熊开文' and stage = 'FULL'`)
   if (original === undefined) return
   const { id: keptId, ...fields } = original
   const secretary = await appointDemoActor(ctx, services, branch, 'BRANCH_SECRETARY')
