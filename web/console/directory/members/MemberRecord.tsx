@@ -86,7 +86,7 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
       />
       {may('change:organisation') && (member.branchSince !== null || isBranchDissolved) && <TransferMemberForm member={member} />}
       {may('correct:member') && me.zone !== 'intranet' && post && (
-        <MemberMerges key={member.id} organisationId={post.organisationId} member={member} />
+        <MemberMerges key={`merges ${member.id}`} organisationId={post.organisationId} member={member} />
       )}
       {may('reveal:member') && <RevealIdentity member={member} onEdit={may('write:member') ? onEdit : undefined} />}
     </div>
