@@ -97,7 +97,7 @@ async function findSecretaryName(ctx: Context, node: Node): Promise<string | und
   const seat = (await seatsOf(ctx, [node.id])).find(({ role }) => role === '书记')
   const holder = sql<{ name: string }>`
     select a.name from platform.post p join platform.account a on a.id = p.account_id
-    where p.node_id = ${node.id} and p.role = 'BRANCH_SECRETARY' and ${isCurrentPostSql} order by p.from_day desc limit 1`
+    where p.node_id = ${node.id} and p.role = 'BRANCH_SECRETARY' and ${isCurrentPostSql} order by p.from_day desc, p.granted_at desc, p.id limit 1`
   return (seat ?? (await ctx.find(holder)))?.name
 }
 

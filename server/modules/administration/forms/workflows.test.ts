@@ -13,6 +13,7 @@ import { listFormTemplates } from '#procedures'
 import { addDays, dayOf } from '#rules'
 import { createTestApp, type TestApp } from '#test-app'
 import { designOf, publish, replyTo, saveDraft, visitsField } from '../../../test/drivers/forms.ts'
+import { registerMembers } from '../../../test/drivers/membership.ts'
 import { type Desk, deskOf } from '../../../test/fixtures/offices.ts'
 
 let testApp: TestApp
@@ -133,7 +134,7 @@ test('a user without a post in the area answers a public form by its link', asyn
 })
 
 test('each version of a collection reaches the units only after a second person approves it', async () => {
-  await testApp.addMembers('甲支部', 3)
+  await registerMembers(secretary.person, testApp.node('甲支部'), 3)
   const design = designOf({
     audience: 'COLLECTION',
     fields: [
