@@ -33,6 +33,7 @@ import * as georeport from './public-services/georeport.ts'
 import * as groups from './directory/groups.ts'
 import * as memberChanges from './directory/memberChanges.ts'
 import * as memberMerges from './directory/memberMerges.ts'
+import * as organisationVoiding from './directory/organisationVoiding.ts'
 import * as memberEdits from './directory/memberEdits.ts'
 import * as supervision from './party-life/supervision.ts'
 import * as hosts from './party-life/hosts.ts'
@@ -169,6 +170,7 @@ export const contracts: object[] = [
   memberEdits,
   memberChanges,
   memberMerges,
+  organisationVoiding,
   admission,
   meetings,
   attendance,

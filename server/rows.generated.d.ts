@@ -355,6 +355,10 @@ declare module './platform/db/rows.ts' {
       byAccount: string
       byName: string
       at: string
+      replaced: unknown
+      voidReason: string | null
+      voidedByName: string | null
+      voidedAt: string | null
     }
     'organisations.exception': {
       organisationId: string

@@ -312,6 +312,8 @@ export const ChangeRecord = z.object({
   change: Change,
   byName: z.string(),
   at: Moment,
+  /** Set if the document was entered by mistake. */
+  voided: z.object({ reason: z.string(), byName: z.string(), at: Moment }).nullable(),
 })
 
 export const putChange = operation({
@@ -333,7 +335,7 @@ export const listChanges = operation({
   summary: { zh: '查询组织调整文件', en: "List an organisation's change documents" },
   access: { may: 'read:organisation', within: 'organisationId', expect: readers },
   params: idParams('organisationId'),
-  query: PageQuery,
+  query: PageQuery.extend({ voided: z.enum(['hidden', 'shown']).default('hidden') }),
   returns: page(ChangeRecord),
 })
 

@@ -206,7 +206,11 @@ export {
   type Reference,
   type References,
   type ReferenceRule,
+  type RecordedNodeChange,
+  type UndoPreview,
+  type UndoRule,
 } from './references/declarations.ts'
+export { previewUndo, undoChange } from './references/undo.ts'
 export {
   applyChange,
   applyMove,

@@ -13,6 +13,7 @@ import { returnReply } from '#contract/administration/formFollowUp'
 import * as forms from '#contract/administration/forms'
 import { getCase, openMyCase } from '#contract/core/cases'
 import { previewChange, putChange } from '#contract/directory/organisations'
+import { previewVoidChange, voidChange } from '#contract/directory/organisationVoiding'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listNotifications } from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
@@ -36,7 +37,7 @@ import { transactAsOwner } from '../archive/installation.ts'
 
 const county = '532530'
 const today = dayOf(new Date())
-const unusedNames = Array.from({ length: 57 }, (_, n) => `第${n}党支部`)
+const unusedNames = Array.from({ length: 61 }, (_, n) => `第${n}党支部`)
 let testApp: TestApp
 
 beforeAll(async () => {
@@ -60,12 +61,13 @@ type Change = { kind: 'MERGE'; into: string } | { kind: 'MOVE'; newParentId: str
 const documentOf = <C>(change: C) => ({ documentNo: `组${randomUUID().slice(0, 8)}号`, decidedOn: today, effectiveOn: today, change })
 
 /** Commits a change, without running the projections. */
-async function commitChange({ id }: Node, change: Change): Promise<void> {
+async function commitChange({ id }: Node, change: Change) {
   const [author, approver] = [await adminOf('省委'), await adminOf('省委', '王五')]
   const request = { params: { organisationId: id, changeId: randomUUID() }, body: documentOf(change) }
   await author.person.refusal(putChange, request)
   const [pending] = (await author.person.call(listAgreements)).mine
   await approver.person.call(decideAgreement, { params: { agreementId: pending?.id ?? '' }, body: { agreed: true } })
+  return request.params
 }
 
 async function settle(): Promise<void> {
@@ -175,6 +177,28 @@ describe('on data with a live row for every rule', () => {
     await settle()
     await expectNoneLive('dissolved', branch)
     expect((await town.waiting()).join()).toContain('公开')
+  })
+
+  test.each(['merged', 'dissolved'] as const)('voiding gives a %s branch its rows back, or warns of those that stay', async (kind) => {
+    const [from, into] = [nextBranch(), nextBranch()]
+    if (kind === 'merged') await testApp.addMembers(from, 2)
+    await addWork(from)
+    await fill(kind, from)
+    const before = await countLive(kind, from)
+    const params = await commitChange(from, kind === 'merged' ? { kind: 'MERGE', into: into.id } : { kind: 'DISSOLVE' })
+    await settle()
+    await applyAgain()
+    const [author, approver] = [await adminOf('省委'), await adminOf('省委', '王五')]
+    const { effects } = await author.person.call(previewVoidChange, { params })
+    await withApproval(approver.person, () => author.person.call(voidChange, { params, body: { reason: '选错了支部' } }))
+    await settle()
+    await applyAgain()
+    const after = await countLive(kind, from)
+    const warned = (await testApp.inside(async (ctx) => listRules(ctx, kind))).flatMap(({ table, column, rule: { undo } }) =>
+      undo?.policy === 'keep' && effects.some(({ zh }) => zh === undo.warning?.zh) ? `${table}.${column}` : [],
+    )
+    const lost = Object.keys(before).filter((name) => after[name] !== before[name] && !warned.includes(name))
+    expect(lost, 'posts are offered back as tasks').toEqual(['platform.post.node_id'])
   })
 
   test('the closure of an agency leaves none', async () => {

@@ -48,10 +48,10 @@ export async function endPosts(
 }
 
 /** Ends all posts at a dissolved node. @returns their accounts and roles */
-export async function endPostsAt(ctx: Context, nodeId: string): Promise<{ accountId: string; role: Role }[]> {
-  return ctx.query(sql<{ accountId: string; role: Role }>`
+export async function endPostsAt(ctx: Context, nodeId: string): Promise<{ id: string; accountId: string; role: Role }[]> {
+  return ctx.query(sql<{ id: string; accountId: string; role: Role }>`
     update platform.post p set ${endPostSql} where p.node_id = ${nodeId} and (p.until_day is null or p.until_day >= platform.today())
-    returning account_id, role`)
+    returning id, account_id, role`)
 }
 
 /** Moves all posts of this role from one node to another. */

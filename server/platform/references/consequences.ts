@@ -9,7 +9,7 @@ type Values = Readonly<Record<string, unknown>>
 
 export interface Consequence {
   id: string
-  /** The subject whose change caused it. */
+  /** The subject whose change caused it, or the document that changed a node. */
   causeId: string
   kind: string
   /** The key of the affected record. */
@@ -99,9 +99,11 @@ export interface UndoableUpdate {
   run: (ctx: Context, update: Record<'set' | 'from' | 'where' | 'causeId', RawBuilder<unknown>>) => Promise<unknown>
 }
 
-const valuesOf = (row: string, columns: readonly string[]) =>
+/** SQL: these columns of a row, as JSON. */
+export const valuesOf = (row: string, columns: readonly string[]): RawBuilder<unknown> =>
   sql`jsonb_build_object(${sql.join(columns.map((column) => sql`${column}::text, ${sql.ref(`${row}.${column}`)}`))})`
-const isSameRow = (row: string, key: readonly string[]) =>
+/** SQL: does row `t` have this row's key? */
+export const isSameRow = (row: string, key: readonly string[]): RawBuilder<unknown> =>
   sql`(${sql.join(key.map((column) => sql.ref(`t.${column}`)))}) = (${sql.join(key.map((column) => sql.ref(`${row}.${column}`)))})`
 
 /** Defines an update that records the values that it replaces, and its undo. */

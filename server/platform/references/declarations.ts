@@ -3,12 +3,15 @@ import type { Node } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import type { RawBuilder } from '../db/database.ts'
 import type { LocalizedText } from '../runtime/errors.ts'
+import type { Consequence } from './consequences.ts'
 import type { PersonReference } from './personDeclarations.ts'
 
 /** A node is `merged` or `closed` into a successor, and `dissolved` without one. Only a rule with `run` can be for `moved`. */
 export type ChangeKind = 'moved' | 'merged' | 'dissolved' | 'split' | 'closed'
 
 export interface NodeChange {
+  /** The document of a merger, split or dissolution. What the rules do is recorded under this id, so that it can be undone. */
+  id?: string | undefined
   kind: ChangeKind
   from: Node
   /** The successor, the new part of a split, or the parent of a moved or dissolved node. It has its current path. */
@@ -18,6 +21,26 @@ export interface NodeChange {
   /** The data of the change's event; empty when the change is applied again. A move always has `oldPath`. */
   details: Readonly<Record<string, unknown>>
 }
+
+export type RecordedNodeChange = NodeChange & { id: string }
+
+export type UndoPreview = Record<'effects' | 'blockers', LocalizedText[]>
+
+/** @param rows the rows that the rule changed, each with its key and its earlier values */
+type UndoStep<Result> = (ctx: Context, change: RecordedNodeChange, rows: readonly Consequence[]) => Promise<Result>
+
+/** What happens to a rule's rows when its merger, split or dissolution is voided. */
+export type UndoRule = { preview?: UndoStep<Partial<UndoPreview>> } & (
+  | {
+      /** `restore` gives the rows their earlier values unless they have changed since, and then calls `run`. `custom` only calls it. */
+      policy: 'restore' | 'custom'
+      /** SQL condition on row `t`: the rows that the rule may change. Default: its live rows. */
+      rows?: (from: Node) => RawBuilder<boolean>
+      run?: UndoStep<unknown>
+    }
+  /** The rows stay as the change left them. @param warning tells the user what to do again, if there were live rows */
+  | { policy: 'keep'; warning?: LocalizedText }
+)
 
 /** @param kinds the counts by kind in brackets, or empty */
 type Describe = (count: number, kinds: LocalizedText) => LocalizedText
@@ -30,6 +53,8 @@ interface RuleBase {
   what?: LocalizedText
   /** A sentence of its own for the preview, instead of `what`. */
   describe?: Describe
+  /** Default: `restore`. A rule that deletes rows or has `run` must declare it. */
+  undo?: UndoRule
   /** The preview counts the distinct values of this column instead of rows. */
   countBy?: string
   /** The preview also counts the rows by kind. `value` is SQL on row `t`, and `name` returns undefined for a kind that it must not name. */

@@ -2,6 +2,8 @@
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
 import type { LocalizedText } from '../runtime/errors.ts'
+import { listKeyColumns } from './changedRows.ts'
+import { valuesOf } from './consequences.ts'
 import type { MergePhase, MergeRule, PersonMerge, PersonReference } from './personDeclarations.ts'
 import { listReferences } from './runner.ts'
 
@@ -63,10 +65,8 @@ export async function describeMerge(ctx: Context, merge: PersonMerge): Promise<L
 
 /** Returns the SQL of row `t`'s primary key as JSON, without the column that changes. */
 async function getKeySql(ctx: Context, { table, column }: Target<unknown>): Promise<RawBuilder<unknown>> {
-  const key = await ctx.query(sql<{ name: string }>`
-    select a.attname::text as name from pg_index i join pg_attribute a on a.attrelid = i.indrelid and a.attnum = any(i.indkey)
-    where i.indrelid = to_regclass(${table}) and i.indisprimary and a.attname <> ${column}`)
-  return sql`jsonb_build_object(${sql.join(key.map(({ name }) => sql`${name}::text, ${sql.ref(`t.${name}`)}`))})`
+  const key = (await listKeyColumns(ctx, table)).filter((name) => name !== column)
+  return valuesOf('t', key)
 }
 
 const listFollowing = (ctx: Context, phase: MergePhase): Target<RuleOf<'follow'>>[] =>

@@ -3,7 +3,9 @@ import { type Node, Scope } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
 import { platformTables } from '../db/tables.ts'
-import type { ChangeKind, NodeChange, Reference, ReferenceRule, TableReferences, References } from './declarations.ts'
+import { withChangedRowsRecorded } from './changedRows.ts'
+import { recordConsequence } from './consequences.ts'
+import type { ChangeKind, NodeChange, Reference, ReferenceRule, TableReferences, References, UndoRule } from './declarations.ts'
 import { tablesHook } from '../hooks/registry.ts'
 import type { LocalizedText } from '../runtime/errors.ts'
 
@@ -111,7 +113,30 @@ async function applyRule(ctx: Context, target: ColumnRule, change: NodeChange): 
   return ctx.query(sql`update ${table} t set ${sql.join(assignments)} where ${isAffected}`)
 }
 
+/** Returns how a rule is undone. One that changes nothing keeps its rows. */
+export const undoRuleOf = ({ policy, undo }: ReferenceRule): UndoRule =>
+  undo ?? { policy: policy === 'follow' || policy === 'end' ? 'restore' : 'keep' }
+
+/** Returns the kind of the consequences that a rule records. It is stored, so it must never change. */
+export const consequenceKindOf = ({ table, column, rule }: ColumnRule): string =>
+  `${table}.${column}${undoRuleOf(rule).policy === 'keep' ? '.kept' : ''}`
+
+/** Applies a rule, and records what its undo needs. */
+async function applyRecordedRule(ctx: Context, target: ColumnRule, change: NodeChange, causeId: string): Promise<unknown> {
+  const { table, column, to, rule } = target
+  const { from, into } = change
+  const [undo, kind] = [undoRuleOf(rule), consequenceKindOf(target)]
+  if (undo.policy === 'keep') {
+    if (undo.warning !== undefined && (await countAffected(ctx, target, from)) > 0) await recordConsequence(ctx, { causeId, kind })
+    return applyRule(ctx, target, change)
+  }
+  const where = undo.rows?.(from) ?? isAffectedSql(target, from, into)
+  const newKey = rule.policy === 'follow' && !('run' in rule) ? { [column]: to === 'node' ? into.id : into.path } : {}
+  return withChangedRowsRecorded(ctx, { causeId, kind, table, where, newKey }, () => applyRule(ctx, target, change))
+}
+
 /** Applies every rule for a change that has committed. It needs the role of jobs, which sees all rows. */
 export async function applyChange(ctx: Context, change: NodeChange): Promise<void> {
-  for (const target of listRules(ctx, change.kind)) await applyRule(ctx, target, change)
+  for (const target of listRules(ctx, change.kind))
+    await (change.id === undefined ? applyRule(ctx, target, change) : applyRecordedRule(ctx, target, change, change.id))
 }

@@ -53,6 +53,7 @@ const followUpJobs = [
   'persons.applyDeath',
   'members.undoConsequences',
   'members.followMerge',
+  'members.finishReturn',
   'cases.applyDeparture',
   'admission.follow',
   'transfers.look',

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { platformTables } from '#platform'
+import { platformTables, type ReferenceRule } from '#platform'
 import { procedures } from '#procedures/definitions'
 import { modules } from '../../intranet.ts'
 
@@ -32,6 +32,26 @@ test('every column that points at an organisation or an agency is declared', () 
   const found = columns.filter((column) => nodeColumn.test(column) && !otherTargets.test(column))
   expect(found.length).toBeGreaterThan(120)
   expect(found.filter((column) => !references.includes(column))).toEqual([])
+})
+
+test('every rule for a merger, split or dissolution that runs code or deletes rows says how it is undone', () => {
+  const rules = [...tables, ...modules.flatMap((module) => module.references ?? [])].flatMap(({ table, references: own = {} }) =>
+    Object.entries(own).flatMap(([column, reference]) =>
+      (reference.rules as readonly ReferenceRule[]).flatMap((rule) =>
+        [rule.on]
+          .flat()
+          .flatMap((kind) => (['merged', 'split', 'dissolved'].includes(kind) ? { name: `${table}.${column} ${kind}`, rule } : [])),
+      ),
+    ),
+  )
+  const needsUndo = rules.filter(({ rule }) => 'run' in rule || ('set' in rule && rule.set === 'delete'))
+  expect(needsUndo.length).toBeGreaterThan(25)
+  expect(needsUndo.filter(({ rule }) => rule.undo === undefined).map(({ name }) => name)).toEqual([])
+  // The recorded rows are found by column, so two rules would get each other's.
+  const recording = rules
+    .filter(({ rule }) => ['follow', 'end'].includes(rule.policy))
+    .map(({ name, rule }) => `${name} ${rule.undo?.policy === 'keep'}`)
+  expect(recording.filter((name, n) => recording.indexOf(name) !== n)).toEqual([])
 })
 
 const personColumn = /[._](account|member|person|applicant|leader|contact)_ids?$|_by$|\.(by_account|concerns|hands)$/

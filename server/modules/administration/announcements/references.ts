@@ -12,6 +12,7 @@ export const audienceReference: Reference = {
       on: ['merged'],
       policy: 'follow',
       isLive: () => isUnsent,
+      undo: { policy: 'restore' },
       run: (ctx, { from, into }) =>
         ctx.query(sql`
           update announcements.announcement t set version = version + 1, audience = jsonb_set(audience, '{organisationIds}',

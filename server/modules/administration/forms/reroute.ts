@@ -6,6 +6,7 @@ import { findMergerSuccessor } from '#modules/directory/organisations'
 import {
   addJob,
   type Context,
+  type NodeChange,
   type Job,
   nodeReference,
   type Reference,
@@ -50,16 +51,18 @@ export const rerouteApproval = (outer: Context, services: Services, id: string):
   })
 
 /** The case is encrypted, so a job does the work. */
+async function queueRerouting(ctx: Context, { from }: NodeChange): Promise<void> {
+  const open = await ctx.query(sql<{ id: string }>`
+    select id from forms.reply t where ${isOpen} and sender_node_id in (${selectWithPredecessors(new Scope(from.path).covers(sql`path`))})`)
+  for (const { id } of open) await addJob(ctx, 'forms.rerouteApproval', { id })
+}
+
 export const senderNodeReference: Reference = nodeReference({
   on: ['moved', 'merged'],
   policy: 'follow',
   isLive: () => isOpen,
-  async run(ctx, { from }) {
-    const open = await ctx.query(sql<{ id: string }>`
-      select id from forms.reply t where ${isOpen}
-        and sender_node_id in (${selectWithPredecessors(new Scope(from.path).covers(sql`path`))})`)
-    for (const { id } of open) await addJob(ctx, 'forms.rerouteApproval', { id })
-  },
+  run: queueRerouting,
+  undo: { policy: 'custom', run: queueRerouting },
 })
 
 /** SQL: reply `t` is this organisation's, or it took the reply over in a merger. */
@@ -78,6 +81,10 @@ export const senderReference: Reference = {
       policy: 'end',
       isLive: () => hasOpenApproval,
       what: { zh: '份未办结的请示或申请', en: 'open requests' },
+      undo: {
+        policy: 'keep',
+        warning: { zh: '因此撤回的请示或申请不恢复，请重新提交。', en: 'The requests that it withdrew stay withdrawn. Submit them again.' },
+      },
       async run(ctx, { from }) {
         const open = await ctx.query(sql<{ id: string }>`select id from forms.reply t where ${isSentBy(from)} and ${hasOpenApproval}`)
         for (const { id } of open) await addJob(ctx, 'forms.withdrawApproval', { id })

@@ -183,12 +183,15 @@ export async function rerouteQuestions(ctx: Context, canSendSms: boolean): Promi
 }
 
 /** The job chooses the next office, because that depends on who can sign in. */
+const queueRerouting = (ctx: Context) => addJob(ctx, 'knowledge.rerouteQuestions', {}, { key: 'knowledge.rerouteQuestions' })
+
 export const answeringOfficeReference: Reference = nodeReference({
   on: ['moved', 'merged', 'dissolved', 'closed'],
   policy: 'follow',
   isLive: () => sql`t.replied_at is null`,
   what: { zh: '个待答复的政策提问', en: 'unanswered policy questions' },
-  run: (ctx) => addJob(ctx, 'knowledge.rerouteQuestions', {}, { key: 'knowledge.rerouteQuestions' }),
+  run: queueRerouting,
+  undo: { policy: 'custom', run: queueRerouting },
 })
 
 /** Lists the 20 questions that have waited longest for the caller's office. */

@@ -112,7 +112,7 @@ export const rosterChangesProjection: Projection = {
     if (registered.length > 0)
       await queueOrganisations(ctx, sql`o.path = any(${[...new Set(registered.flatMap(({ path }) => superiorPaths(path)))]}::text[])`)
     for (const { type, path, data } of events) {
-      if (!/\.(created|moved|merged|split|dissolved)$/.test(type)) continue
+      if (!/\.(created|moved|merged|split|dissolved|restored)$/.test(type)) continue
       // Also send the ancestors, whose counts change, and the descendants, which move with their superior.
       const paths = [path, data.oldPath, data.newPath, data.intoPath].filter((one) => typeof one === 'string')
       await queueOrganisations(ctx, sql`o.path = any(${paths.flatMap(superiorPaths)}::text[])`)

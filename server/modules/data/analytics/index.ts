@@ -50,6 +50,7 @@ export const analytics: Module = {
           policy: 'end',
           isLive: () => sql`t.key_hash is not null`,
           set: sql`key_hash = null`,
+          undo: { policy: 'keep', warning: { zh: '数据共享密钥须重新申请。', en: 'API keys must be requested again.' } },
           what: { zh: '个数据共享密钥', en: 'API keys' },
         }),
       },

@@ -17,6 +17,7 @@ import {
   type Node,
 } from '#platform'
 import { dayOf } from '#rules'
+import { applyVoiding } from './voiding.ts'
 
 /** Longer than a request can use a cached node. */
 const repeatAfterMilliseconds = 60_000
@@ -24,14 +25,14 @@ const batchSize = 50
 
 /** Reads how a node ended. @returns undefined if it is open, as an agency can be again */
 async function findEnding(ctx: Context, id: string): Promise<Omit<NodeChange, 'details'> | undefined> {
-  const ending = await ctx.find(sql<Pick<NodeChange, 'kind' | 'on'> & { intoId: string | null }>`
-    select case when c.other_id is null then 'dissolved' else 'merged' end as kind, o.dissolved_on as on, coalesce(c.other_id, o.parent_id) as into_id
-    from organisations.organisation o left join organisations.change c on c.organisation_id = o.id and c.kind = 'MERGE'
+  const ending = await ctx.find(sql<Pick<NodeChange, 'kind' | 'on'> & Record<'id' | 'intoId', string | null>>`
+    select c.id, case when c.other_id is null then 'dissolved' else 'merged' end as kind, o.dissolved_on as on, coalesce(c.other_id, o.parent_id) as into_id
+    from organisations.organisation o left join organisations.change c on c.organisation_id = o.id and c.kind in ('MERGE', 'DISSOLVE')
     where o.id = ${id} and o.dissolved_on is not null
-    union all select 'closed', closed_on, successor_id from agencies.agency where id = ${id} and closed_on is not null`)
+    union all select null, 'closed', closed_on, successor_id from agencies.agency where id = ${id} and closed_on is not null`)
   if (ending === undefined || ending.intoId === null) return undefined
   const [[from], [into]] = [await findPlaces(ctx, [id]), await findPlaces(ctx, [ending.intoId])]
-  return from && into && { kind: ending.kind, on: ending.on, from, into }
+  return from && into && { id: ending.id ?? undefined, kind: ending.kind, on: ending.on, from, into }
 }
 
 async function applyMoveRules(ctx: Context, from: Node, oldPath: string): Promise<void> {
@@ -40,9 +41,14 @@ async function applyMoveRules(ctx: Context, from: Node, oldPath: string): Promis
 }
 
 async function applyEvent(ctx: Context, { type, nodeId, data }: Event): Promise<void> {
+  if (type.endsWith('.changeVoided')) return applyVoiding(ctx, String(data['changeId']))
   if (type.endsWith('.split')) {
+    const document = await ctx.find(sql<{ id: string; isVoided: boolean }>`
+      select id, kind = 'VOIDED' as is_voided from organisations.change where other_id = ${data['newId']} and content ->> 'kind' = 'SPLIT'`)
+    if (document?.isVoided === true) return
     const [[from], [into]] = [await findPlaces(ctx, [nodeId]), await findPlaces(ctx, [String(data['newId'])])]
-    if (from && into) await applyChange(ctx, { kind: 'split', from, into, on: String(data['effectiveOn']), details: data })
+    if (from && into)
+      await applyChange(ctx, { id: document?.id, kind: 'split', from, into, on: String(data['effectiveOn']), details: data })
     return
   }
   const oldPath = type.endsWith('.moved') ? String(data['oldPath']) : null
@@ -72,7 +78,10 @@ export const changesProjection: Projection = {
     'news.followMergers',
     'plans.followGroups',
   ],
-  listens: [...['moved', 'merged', 'split', 'dissolved'].map((kind) => `organisations.organisation.${kind}`), 'agencies.agency.closed'],
+  listens: [
+    ...['moved', 'merged', 'split', 'dissolved', 'changeVoided'].map((kind) => `organisations.organisation.${kind}`),
+    'agencies.agency.closed',
+  ],
   batchSize,
   async apply(ctx, events) {
     for (const event of events) await applyEvent(ctx, event)

@@ -138,7 +138,7 @@ export async function applyStatusChange(
   else if (hasActiveRecord(after) !== hasActiveRecord(before))
     await setAffiliation(ctx, county, memberId, hasActiveRecord(after) ? { organisationId: branch.id, groupId: null } : null, day)
   if (gain !== 0)
-    await withEndedOfficesRecorded(ctx, memberId, branch.path, async () => {
+    await withEndedOfficesRecorded(ctx, [memberId], branch.path, async () => {
       await syncMembershipPosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
       for (const post of keptPosts) await keepUntilSuccessor(ctx, services, post)
     })

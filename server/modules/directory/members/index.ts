@@ -12,6 +12,7 @@ import { listIneligibleHolders, measures, memberCounts } from './roster.ts'
 import { routes } from './routes.ts'
 import { missingSecretaryProjection } from './secretaries.ts'
 import { tables } from './tables.ts'
+import { finishReturnJob } from './undoRestructuring.ts'
 import { changesSubject } from './changesSubject.ts'
 import { membersSubject } from './subject.ts'
 import { qualityRules } from './quality.ts'
@@ -93,7 +94,7 @@ export const members: Module = {
     ineligibleHoldersHook.implement(listIneligibleHolders),
     endedSeatsHook,
   ],
-  jobs: (services) => [undoConsequencesJob(services), followMergeJob],
+  jobs: (services) => [undoConsequencesJob(services), followMergeJob, finishReturnJob(services)],
   measures,
   references: [{ table: 'platform.post', references: { node_id: postReference } }],
   projections: [missingSecretaryProjection, seatNamesProjection, departuresProjection],

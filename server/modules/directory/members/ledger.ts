@@ -72,18 +72,20 @@ export const listLedgerEntries = (ctx: Context, counties: readonly string[], mem
 export interface Voiding {
   correctionId: string
   reason: string
+  /** Default: the caller. */
+  byName?: string
 }
 
 /**
  * Copies an entry to the history of mistakes.
  * @param id the id of the copy
  */
-const copyToHistory = (ctx: Context, entry: StoredEntry, id: string, { correctionId, reason }: Voiding, amendedTo: string | null) =>
+const copyToHistory = (ctx: Context, entry: StoredEntry, id: string, { correctionId, reason, byName }: Voiding, amendedTo: string | null) =>
   ctx.query(sql`
     insert into members.voided_change (county, id, member_id, organisation_id, on_day, kind, gain, other_id, paper, recorded_at, place,
       correction_id, amended_to, reason, by_name, voided_at)
     select county, ${id}, member_id, organisation_id, on_day, kind, gain, other_id, paper, recorded_at, place,
-      ${correctionId}, ${amendedTo}, ${reason}, ${ctx.caller.account?.name ?? ''}, ${ctx.now}
+      ${correctionId}, ${amendedTo}, ${reason}, ${byName ?? ctx.caller.account?.name ?? ''}, ${ctx.now}
     from members.change where county = ${entry.county} and id = ${entry.id}`)
 
 /** Moves entries from the ledger to its history. Does not update the member's record. */

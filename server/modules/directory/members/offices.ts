@@ -32,17 +32,20 @@ function listOffices(ctx: Context, memberId: string, branchPath: string): Promis
     where seat ->> 'memberId' = ${memberId} and coalesce((seat ->> 'until')::date >= platform.today(), true)`)
 }
 
-/** Runs one member's departure, and records the posts and seats that it ends. */
+/** Runs the departure of these members, and records the posts and seats that it ends. */
 export async function withEndedOfficesRecorded<T>(
   ctx: Context,
-  memberId: string,
+  memberIds: readonly string[],
   branchPath: string,
   depart: () => Promise<T>,
 ): Promise<T> {
-  const held = await listOffices(ctx, memberId, branchPath)
+  const heldBy = new Map<string, Office[]>()
+  for (const memberId of memberIds) heldBy.set(memberId, await listOffices(ctx, memberId, branchPath))
   const result = await depart()
-  const kept = held.length === 0 ? [] : (await listOffices(ctx, memberId, branchPath)).map((office) => JSON.stringify(office))
-  for (const office of held) if (!kept.includes(JSON.stringify(office))) await recordConsequence(ctx, { ...office, causeId: memberId })
+  for (const [memberId, held] of heldBy) {
+    const kept = held.length === 0 ? [] : (await listOffices(ctx, memberId, branchPath)).map((office) => JSON.stringify(office))
+    for (const office of held) if (!kept.includes(JSON.stringify(office))) await recordConsequence(ctx, { ...office, causeId: memberId })
+  }
   return result
 }
 

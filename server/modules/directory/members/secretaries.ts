@@ -14,6 +14,7 @@ export const missingSecretaryProjection: Projection = {
     'organisations.organisation.seatsEnded',
     'organisations.organisation.merged',
     'organisations.organisation.dissolved',
+    'organisations.organisation.restored',
     'members.member.transferred',
   ],
   async apply(ctx, events) {

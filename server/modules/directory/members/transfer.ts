@@ -24,7 +24,7 @@ import { endStay, lastDayInOtherBranch } from './affiliation.ts'
 import { assertNoPendingDecision, withBranchScope, type Branch } from './branchScope.ts'
 import { amendRepeatedTransfer } from './corrections/request.ts'
 import { findDayConflict, fitDay } from './departureDay.ts'
-import { isWholesale, listLedgerEntries, recordMemberChange, type AssumedRegistration } from './ledger.ts'
+import { isRestructuring, isWholesale, listLedgerEntries, recordMemberChange, type AssumedRegistration } from './ledger.ts'
 import { loadMemberAccounts, assertNoProtectedPost } from './membership.ts'
 import { endBranchOffices, withEndedOfficesRecorded } from './offices.ts'
 import { recountBranch } from './tallies.ts'
@@ -115,8 +115,8 @@ async function leaveBranch(
     await endSeats(ctx, ids, from.path, to?.path ?? null, day)
     if (to === null) await endPosts(ctx, ids)
   }
-  const [memberId = ''] = ids
-  await (isEntered && ids.length === 1 ? withEndedOfficesRecorded(ctx, memberId, from.path, endOffices) : endOffices())
+  const isVoidable = isEntered ? ids.length === 1 : isRestructuring(move)
+  await withEndedOfficesRecorded(ctx, isVoidable ? ids : [], from.path, endOffices)
   await recountBranch(ctx, county, from.id, from.path)
   const at = to ?? from
   for (const { id: subjectId, on } of people) {

@@ -233,7 +233,7 @@ describe('a move', () => {
       ])
       expect((await listChildren(ctx, node('东镇党委').id, '2026-03-30')).map((row) => row.shortName)).toEqual(['大村党总支'])
       expect(await listChildren(ctx, node('东镇党委').id, undefined)).toEqual([])
-      const { items } = await listChangeDocuments(ctx, node('西镇党委'), undefined, 10)
+      const { items } = await listChangeDocuments(ctx, node('西镇党委'), { limit: 10, voided: 'hidden' })
       // The list also includes changes to descendants.
       expect(items.map(({ organisationName }) => organisationName)).toEqual(['大村党总支', '学校党支部'])
     })

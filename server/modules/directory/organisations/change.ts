@@ -38,7 +38,7 @@ import { findTerm } from './terms.ts'
 export type RecordedChange = z.output<typeof ChangeRecord>
 
 /** These changes need a second approver, because they change members' branch, their superiors or the organisation's name. */
-const kindsNeedingApproval: readonly ChangeDocument['change']['kind'][] = ['MOVE', 'MERGE', 'SPLIT', 'DISSOLVE', 'RENAME']
+export const kindsNeedingApproval: readonly ChangeDocument['change']['kind'][] = ['MOVE', 'MERGE', 'SPLIT', 'DISSOLVE', 'RENAME']
 
 /** These changes end the organisation. */
 const endingKinds: readonly ChangeDocument['change']['kind'][] = ['MERGE', 'DISSOLVE']
@@ -115,7 +115,7 @@ function assertNoBlockers({ blockers }: ChangePlan): void {
 async function findReusedNumberWarning(ctx: Context, documentNo: string): Promise<LocalizedText | undefined> {
   const rows = await ctx.query(sql<{ name: string; day: string }>`
     select c.organisation_name as name, c.effective_on as day from organisations.change c join organisations.organisation o on o.id = c.organisation_id
-    where c.document_no = ${documentNo} and ${ctx.scope.covers(sql`o.path`)} order by c.at desc limit 3`)
+    where c.document_no = ${documentNo} and c.kind <> 'VOIDED' and ${ctx.scope.covers(sql`o.path`)} order by c.at desc limit 3`)
   if (rows.length === 0) return undefined
   const named = rows.map(({ name, day }) => `${name}（${day}）`).join('、')
   return {
@@ -137,7 +137,12 @@ export async function previewChangeDocument(ctx: Context, node: Node, document: 
 }
 
 const recordColumns = sql`c.id, c.organisation_id, c.organisation_name, c.document_no,
-  c.decided_on, c.effective_on, c.note, c.content as change, c.by_name, c.at`
+  c.decided_on, c.effective_on, c.note, c.content as change, c.by_name, c.at,
+  case when c.kind = 'VOIDED' then jsonb_build_object('reason', c.void_reason, 'byName', c.voided_by_name, 'at', c.voided_at) end as voided`
+
+/** Reads a document, without checking the caller's scope. */
+export const getChangeDocument = (ctx: Context, changeId: string): Promise<RecordedChange> =>
+  ctx.get(sql<RecordedChange>`select ${recordColumns} from organisations.change c where c.id = ${changeId}`)
 
 /**
  * Applies a change document, with a second approval where required. Idempotent for the same ID and content.
@@ -165,8 +170,7 @@ export async function applyChangeDocument(
   await lockTree(ctx)
   const contentHash = hashOf([node.id, document])
   const before = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from organisations.change where id = ${changeId}`)
-  const recorded = () => ctx.get(sql<RecordedChange>`select ${recordColumns} from organisations.change c where c.id = ${changeId}`)
-  if (checkIdempotency(before, {}, { contentHash }) !== undefined) return recorded()
+  if (checkIdempotency(before, {}, { contentHash }) !== undefined) return getChangeDocument(ctx, changeId)
   const { organisation, plan, workEffects } = await prepareChange(ctx, node, document)
   assertVersion(organisation.version, document.version)
   assertNoBlockers(plan)
@@ -185,14 +189,22 @@ export async function applyChangeDocument(
       matter: [id, document.documentNo, document.change.kind],
     })
   }
-  await plan.apply()
+  const replaced = (await plan.apply()) ?? {}
   const { county, id: organisationId, shortName: organisationName } = organisation
   const { documentNo, decidedOn, effectiveOn, note, change: content } = document
   const by = { byAccount: ctx.account.id, byName: ctx.account.name }
   const documentColumns = { documentNo, decidedOn, effectiveOn, note, kind: content.kind, content, contentHash, otherId: plan.otherId }
-  await ctx.query(insert('organisations.change', { id: changeId, organisationId, organisationName, ...documentColumns, ...by }))
+  await ctx.query(insert('organisations.change', { id: changeId, organisationId, organisationName, ...documentColumns, replaced, ...by }))
   ctx.audit({ operation: 'organisations.putChange', county, subjectId: organisationId, rows: plan.organisationsAffected ?? 1 })
-  return recorded()
+  return getChangeDocument(ctx, changeId)
+}
+
+/** Applies a document that a procedure has decided. It cannot be voided, because that would bypass the procedure. */
+export async function carryOutChange(...input: Parameters<typeof applyChangeDocument>): Promise<RecordedChange> {
+  const [ctx] = input
+  const record = await applyChangeDocument(...input)
+  await ctx.query(sql`update organisations.change set replaced = null where id = ${record.id}`)
+  return record
 }
 
 /**
@@ -215,13 +227,12 @@ export async function applyGroupChange(ctx: Context, node: Node, change: ChangeD
 export async function listChangeDocuments(
   ctx: Context,
   { id, path }: Node,
-  cursor: string | undefined,
-  limit: number,
+  { cursor, limit, voided }: { cursor?: string | undefined; limit: number; voided: 'hidden' | 'shown' },
 ): Promise<{ items: RecordedChange[]; next: string | null }> {
   // A union lets each half use its own index. With "or", the query would scan every document in the province.
   const first = (condition: RawBuilder<boolean>) => sql`(
     select ${recordColumns}, ${timestampKey(sql`c.at`)} as key from organisations.change c join organisations.organisation o on o.id = c.organisation_id
-    where ${condition} and ${afterCursor(cursor, { at: sql`c.at`, id: sql`c.id` })} order by c.at desc, c.id desc limit ${limit + 1})`
+    where ${condition} and (c.kind <> 'VOIDED' or ${voided === 'shown'}) and ${afterCursor(cursor, { at: sql`c.at`, id: sql`c.id` })} order by c.at desc, c.id desc limit ${limit + 1})`
   const rows = await ctx.query(sql<RecordedChange & { key: string }>`
     ${first(new Scope(path).covers(sql`o.path`))} union ${first(sql`c.other_id = ${id}`)} order by at desc, id desc limit ${limit + 1}`)
   return pageOf(rows, limit)

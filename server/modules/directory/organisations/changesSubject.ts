@@ -16,7 +16,8 @@ export const changesSubject: Subject = {
     select o.id as node_id, e.day, o.kind, o.sector, e.established, 1 - e.established as dissolved
     from organisations.organisation o
     cross join lateral (values (case when o.arrived_on is null and o.established_precision <> 'UNKNOWN' then o.established_on end, 1), (o.dissolved_on, 0)) e(day, established)
-    where (o.county, o.id) in (${nodes}) and o.kind <> 'GROUP' and e.day is not null`,
+    where (o.county, o.id) in (${nodes}) and o.kind <> 'GROUP' and e.day is not null
+      and not exists (select from organisations.change c where c.other_id = o.id and c.kind = 'VOIDED' and c.content ->> 'newId' = o.id::text)`,
   dimensions: {
     kind: {
       label: { zh: '组织类别', en: 'Type' },

@@ -14,9 +14,10 @@ import {
   compactMessages,
   findSiblingNameBlocker,
   emitOrganisationEvent,
+  type Replaced,
 } from './plan.ts'
 import { fullName, findTooEarlyBlocker } from './structure.ts'
-import { findTerm, putTerm, type CommitteeSeat } from './terms.ts'
+import { findStoredTerm, findTerm, hashStoredTerm, putTerm, type CommitteeSeat } from './terms.ts'
 
 /** Plans a rename (更名). */
 export async function planRename({ ctx, organisation, document }: ChangeContext, change: ChangeOf<'RENAME'>): Promise<ChangePlan> {
@@ -48,6 +49,9 @@ export async function planRename({ ctx, organisation, document }: ChangeContext,
         newName: change.shortName,
         effectiveOn: document.effectiveOn,
       })
+      return {
+        names: { kind: organisation.kind, name: organisation.name, shortName: organisation.shortName, nameFull: organisation.nameFull },
+      }
     },
   }
 }
@@ -81,6 +85,8 @@ export async function planException({ ctx, organisation, document }: ChangeConte
       const { ruleId, reason, until: untilDay } = change
       const { documentNo, effectiveOn: fromDay } = document
       const exception = { organisationId: organisation.id, ruleId, documentNo, reason, fromDay, untilDay }
+      const earlier = await ctx.find(sql<NonNullable<Replaced['exception']>>`
+        select document_no, reason, from_day, until_day from organisations.exception where organisation_id = ${organisation.id} and rule_id = ${ruleId}`)
       await ctx.query(put('organisations.exception', ['organisationId', 'ruleId'], exception))
       await ctx.query(sql`update organisations.organisation set version = version + 1 where id = ${organisation.id}`)
       emitOrganisationEvent(ctx, 'excepted', organisation, {
@@ -88,6 +94,7 @@ export async function planException({ ctx, organisation, document }: ChangeConte
         until: change.until,
         effectiveOn: document.effectiveOn,
       })
+      return { exception: earlier }
     },
   }
 }
@@ -173,6 +180,7 @@ export async function planTerm({ ctx, organisation, document, today }: ChangeCon
     ),
     membersAffected: new Set(term.seats.map((seat) => seat.memberId)).size,
     async apply() {
+      const earlier = await findStoredTerm(ctx, organisation.id, term.seq)
       await putTerm(ctx, organisation.id, term, document.effectiveOn)
       await ctx.query(sql`update organisations.organisation set version = version + 1 where id = ${organisation.id}`)
       emitOrganisationEvent(ctx, 'termSet', organisation, {
@@ -181,6 +189,7 @@ export async function planTerm({ ctx, organisation, document, today }: ChangeCon
         endOn: term.extendedTo ?? term.nominalEndOn,
         effectiveOn: document.effectiveOn,
       })
+      return { term: earlier, termHash: await hashStoredTerm(ctx, organisation.id, term.seq) }
     },
   }
 }

@@ -50,6 +50,9 @@ export async function findOpenWork(ctx: Context, organisation: { id: string; cou
   return { effects: found.flatMap(({ effects }) => effects), blockers: found.flatMap(({ blockers }) => blockers) }
 }
 
+/** Says what voiding a document does to the records of other modules, and which of them prevent it. */
+export const undoPreviewHook = defineSingleHook<(ctx: Context, changeId: string) => Promise<OpenWork>>('organisations.undoPreview')
+
 const counted = async (ctx: Context, among: RawBuilder<unknown>): Promise<MemberCounts> =>
   ctx.hooks.find(memberCountsHook)?.(ctx, among) ?? { full: 0, all: 0 }
 

@@ -21,6 +21,7 @@ export {
   memberNamesHook,
   openElectionHook,
   openWorkHook,
+  undoPreviewHook,
 } from './hooks.ts'
 export { listOrganisationCopies, storeOrganisationCopy, OrganisationCopy } from './zoneCopy.ts'
 export { createMovePathsProjection, updatePathsAfterMove, affectedOrganisationIds } from './movePaths.ts'
@@ -45,13 +46,7 @@ export {
 export { getStoredOrganisation as getOrganisation, hostsFloatingOnly } from './read.ts'
 export { selectDepartures } from './departures.ts'
 export { endGroup, groupsOf, setGroupLeader, assertGroupOfBranch, createOrRenameGroup } from './groups.ts'
-export {
-  applyChangeDocument as carryOutChange,
-  lockTree,
-  findMergerSuccessor,
-  listMergedPredecessors,
-  previewChangeDocument as previewChange,
-} from './change.ts'
+export { carryOutChange, lockTree, findMergerSuccessor, listMergedPredecessors, previewChangeDocument as previewChange } from './change.ts'
 export { organisationDisplayOrder } from './rows.ts'
 export { installElectedTerm, findNoElectionReason } from './elected.ts'
 export { loadOrganisationFactsAfter, loadOrganisationFacts, type OrganisationFacts } from './facts.ts'

@@ -6,11 +6,22 @@ import type { BodyOf } from '#contract/operation'
 import type { putChange } from '#contract/directory/organisations'
 import { type Context, DomainError, type Node, type LocalizedText, sql } from '#platform'
 import { allColumns, type StoredOrganisation } from './rows.ts'
+import type { CommitteeTerm } from './terms.ts'
 
 export type ChangeDocument = BodyOf<typeof putChange>
 
 /** The change of one kind. */
 export type ChangeOf<K extends ChangeDocument['change']['kind']> = Extract<ChangeDocument['change'], { kind: K }>
+
+/** The earlier values that voiding a document restores. */
+export interface Replaced {
+  names?: Pick<StoredOrganisation, 'kind' | 'name' | 'shortName' | 'nameFull'>
+  parentId?: string | null
+  exception?: { documentNo: string; reason: string; fromDay: string; untilDay: string | null } | undefined
+  term?: CommitteeTerm | undefined
+  /** Of the term as the document left it, in hexadecimal. */
+  termHash?: string
+}
 
 export interface ChangePlan {
   /** Descriptions of the change's effects. */
@@ -24,7 +35,7 @@ export interface ChangePlan {
   /** The other organisation it concerns, if any. */
   otherId?: string
   /** Writes the change and emits its events. */
-  apply(): Promise<void>
+  apply(): Promise<Replaced | void>
 }
 
 /** The input common to all kinds of change. */

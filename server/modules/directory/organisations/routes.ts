@@ -1,4 +1,5 @@
 import * as contract from '#contract/directory/organisations'
+import { previewVoidChange, voidChange } from '#contract/directory/organisationVoiding'
 import { putParticulars } from '#contract/directory/particulars'
 import { assertUnchanged, handle, type RouteHandler, type Services, versionOf } from '#platform'
 import * as change from './change.ts'
@@ -9,6 +10,7 @@ import { getOrganisationDetail, listChildren } from './read.ts'
 import { search } from './search.ts'
 import { assignPostsHook, syncCommitteeGuestPosts } from './committeePosts.ts'
 import { assertTopOrganisation } from './top.ts'
+import { previewVoiding, voidChangeDocument } from './voidChange.ts'
 
 export function routes(services: Services): RouteHandler[] {
   return [
@@ -30,7 +32,9 @@ export function routes(services: Services): RouteHandler[] {
       ctx.after(() => services.forget())
       return record
     }),
-    handle(contract.listChanges, (ctx, { node, query }) => change.listChangeDocuments(ctx, node, query.cursor, query.limit)),
+    handle(contract.listChanges, (ctx, { node, query }) => change.listChangeDocuments(ctx, node, query)),
+    handle(previewVoidChange, (ctx, { node, params }) => previewVoiding(ctx, node, params.changeId)),
+    handle(voidChange, (ctx, { node, params, body }) => voidChangeDocument(ctx, services, node, params.changeId, body.reason)),
     handle(contract.getGoLiveDay, async (ctx, { node }) => {
       assertTopOrganisation(node)
       const day = await findGoLiveDay(ctx)

@@ -195,6 +195,7 @@ export async function planMove({ ctx, organisation, document }: ChangeContext, c
       const [oldParentId, newParentId] = [organisation.parentId, superior.id]
       const { effectiveOn } = document
       emitOrganisationEvent(ctx, 'moved', { ...organisation, path: newPath }, { oldPath, newPath, oldParentId, newParentId, effectiveOn })
+      return { parentId: oldParentId }
     },
   }
 }

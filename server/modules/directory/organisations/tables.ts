@@ -35,9 +35,15 @@ export const tables: TableDefinition[] = [
   {
     table: 'organisations.change',
     placement: 'reference',
-    values: { kind: changeKinds },
+    values: { kind: [...changeKinds, 'VOIDED'] },
     open: 'documents of decisions, scoped by organisation',
-    references: { organisation_id: nodeHistory, other_id: nodeHistory, content: nodeHistory, by_account: personHistory },
+    references: {
+      organisation_id: nodeHistory,
+      other_id: nodeHistory,
+      content: nodeHistory,
+      replaced: nodeHistory,
+      by_account: personHistory,
+    },
   },
   { table: 'organisations.go_live', placement: 'reference', open: 'no persons', references: { organisation_id: nodeHistory } },
   {

@@ -1,7 +1,7 @@
 /** Terms of office (届) and committee seats. */
 import type { z } from 'zod'
 import type { Seat, sectors, Term } from '#contract/directory/organisations'
-import { type Context, endPosts, type Node, put, type RawBuilder, relation, sql } from '#platform'
+import { type Context, endPosts, hashOf, type Node, put, type RawBuilder, relation, sql } from '#platform'
 import { addDays, dayOf, rule, type RuleContext } from '#rules'
 import type { Kind } from './kinds.ts'
 import { superiorPaths } from './paths.ts'
@@ -38,6 +38,15 @@ export async function findTerm(ctx: Context, organisationId: string, day: string
   const term = await ctx.find(termOn(sql`${organisationId}`, day))
   return term === undefined ? null : withSeatsOn(day, term)
 }
+
+/** Reads a term with all its past and present seats. */
+export const findStoredTerm = (ctx: Context, organisationId: string, seq: number): Promise<CommitteeTerm | undefined> =>
+  ctx.find(sql<CommitteeTerm>`
+    select seq, start_on, nominal_end_on, extended_to, seats from organisations.term where organisation_id = ${organisationId} and seq = ${seq}`)
+
+/** Returns a hexadecimal hash that changes whenever the term or one of its seats does. */
+export const hashStoredTerm = async (ctx: Context, organisationId: string, seq: number): Promise<string> =>
+  hashOf([await findStoredTerm(ctx, organisationId, seq)]).toString('hex')
 
 const isOccupiedOn = (seat: CommitteeSeat, day: string) => seat.from <= day && (seat.until === null || seat.until >= day)
 
@@ -137,9 +146,7 @@ const endSeatsBefore = (day: string, seats: readonly CommitteeSeat[]): Committee
  * @param day the document's effective day
  */
 export async function putTerm(ctx: Context, organisationId: string, { seats, ...term }: CommitteeTerm, day: string): Promise<void> {
-  const stored = await ctx.find(
-    sql<{ seats: CommitteeSeat[] }>`select seats from organisations.term where organisation_id = ${organisationId} and seq = ${term.seq}`,
-  )
+  const stored = await findStoredTerm(ctx, organisationId, term.seq)
   // A member who returns to a seat after leaving it gets a second entry.
   const continues = (previous: CommitteeSeat) =>
     seats.some(

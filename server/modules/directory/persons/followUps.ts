@@ -35,7 +35,12 @@ export async function refreshFollowUpsAt(ctx: Context, nodeId: string): Promise<
 }
 
 export const handlerReference: Reference = nodeReference(
-  { on: ['merged', 'dissolved', 'closed', 'split'], policy: 'follow', run: (ctx, { from }) => refreshFollowUpsAt(ctx, from.id) },
+  {
+    on: ['merged', 'dissolved', 'closed', 'split'],
+    policy: 'follow',
+    run: (ctx, { from }) => refreshFollowUpsAt(ctx, from.id),
+    undo: { policy: 'custom', run: (ctx, { into }) => refreshFollowUpsAt(ctx, into.id) },
+  },
   {
     on: ['moved'],
     policy: 'follow',

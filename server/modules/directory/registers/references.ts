@@ -32,6 +32,14 @@ export const ownerReference: Reference = nodeReference({
   isLive: () => sql`t.latest and not t.gone and t.id <> t.organisation_id`,
   what: { zh: '条台账记录（同名的除外）', en: 'register entries, except those whose name it has' },
   run: handOverEntries,
+  undo: {
+    policy: 'custom',
+    // An entry comes back with the versions that the successor has added.
+    run: (ctx, { from, into }, rows) =>
+      ctx.query(sql`
+        update registers.entry e set organisation_id = ${from.id}, path = ${from.path}
+        where organisation_id = ${into.id} and id = any(${rows.map(({ record }) => record['id'])}::uuid[])`),
+  },
 })
 
 export const reopenedAgenciesProjection: Projection = {

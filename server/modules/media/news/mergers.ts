@@ -24,7 +24,7 @@ async function readdressArticles(ctx: Context, { from }: NodeChange): Promise<vo
 
 export const audienceReference: Reference = {
   to: 'path',
-  rules: [{ on: ['merged'], policy: 'follow', isLive: () => sql`t.kind = 'article'`, run: readdressArticles }],
+  rules: [{ on: ['merged'], policy: 'follow', isLive: () => sql`t.kind = 'article'`, run: readdressArticles, undo: { policy: 'restore' } }],
 }
 
 /** A draft follows, and so does an article whose case is open, because that case follows. */

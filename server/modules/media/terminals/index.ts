@@ -36,6 +36,7 @@ export const terminals: Module = {
           on: ['merged', 'dissolved'],
           policy: 'end',
           set: 'delete',
+          undo: { policy: 'keep', warning: { zh: '定时播放须重新设置。', en: 'Scheduled screenings must be set up again.' } },
           what: { zh: '项定时播放', en: 'scheduled screenings' },
         }),
       },

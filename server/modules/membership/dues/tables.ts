@@ -10,6 +10,7 @@ import {
   withMergeRules,
 } from '#platform'
 import { assessmentMergeRule, entryMergeRules, paidUntilMergeRule } from './duplicates.ts'
+import { ledgerReference } from './mergers.ts'
 
 // `open` gives the reason why a table needs no row-level security.
 
@@ -37,7 +38,7 @@ export const tables: TableDefinition[] = [
     by: 'county',
     values: { kind: entryKinds, way: ways, use: uses },
     references: {
-      organisation_id: nodeReference({ on: ['merged'], policy: 'follow', path: 'path' }),
+      organisation_id: ledgerReference,
       other_id: nodeReference({ on: ['merged'], policy: 'follow', path: 'other_path' }),
       other_path: nodePath,
       member_id: withMergeRules(personHistory, ...entryMergeRules),

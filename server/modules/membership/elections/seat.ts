@@ -171,5 +171,9 @@ export const electionReference: Reference = nodeReference({
   policy: 'end',
   isLive: () => sql`t.closed_on is null and t.procedure = 'election'`,
   what: { zh: '项换届选举', en: 'elections' },
+  undo: {
+    policy: 'keep',
+    warning: { zh: '因此终止的换届选举不恢复，请重新发起。', en: 'The election that it ended stays ended. Start it again.' },
+  },
   run: (ctx) => addJob(ctx, 'elections.endLapsed', {}, { key: 'elections.endLapsed' }),
 })

@@ -44,6 +44,13 @@ export const newBranchReference: Reference = nodeReference({
   policy: 'follow',
   isLive: () => sql`t.is_open`,
   run: (ctx, { from }) => queueRecheck(ctx, sql`branch_id = ${from.id}`),
+  undo: {
+    policy: 'keep',
+    warning: {
+      zh: '正在转入的党员可能已改派其他支部，请核对转接办件。',
+      en: 'Incoming members may have been placed in another branch. Check their transfers.',
+    },
+  },
 })
 
 /** Returns the automatic step that is due for this case, with its answers. */

@@ -28,10 +28,20 @@ export const hostReference: Reference = nodeReference(
     policy: 'end',
     isLive: () => sql`exists (select from floating.registration r where (r.county, r.id) = (t.county, t.id) and not ${isAbsenceOver})`,
     run: releaseGuests,
+    undo: {
+      policy: 'keep',
+      warning: { zh: '因此离开的流入党员须重新报到。', en: 'The floating members who had to leave must report again.' },
+    },
   },
 )
 
 export const guestBranchReference: Reference = nodeReference(
   { on: ['merged'], policy: 'follow', path: 'branch_path', set: sql`group_id = null, version = version + 1` },
-  { on: ['dissolved'], policy: 'end', isLive: () => sql`t.state in ('ASSIGNED', 'PARTICIPATING')`, run: unassignGuests },
+  {
+    on: ['dissolved'],
+    policy: 'end',
+    isLive: () => sql`t.state in ('ASSIGNED', 'PARTICIPATING')`,
+    run: unassignGuests,
+    undo: { policy: 'keep', warning: { zh: '流入党员须重新编入支部。', en: 'Floating members must be assigned to the branch again.' } },
+  },
 )

@@ -12,6 +12,8 @@ import {
   type Reference,
   type PersonReference,
   personReference,
+  type UndoPreview,
+  consequenceHook,
 } from '#platform'
 import { type MeetingScope, getMeetingScope } from './scope.ts'
 import { notifyConfirmers } from './contributors.ts'
@@ -53,7 +55,14 @@ const removedChairs = defineUndoableUpdate({
   }),
 })
 
-export const departureHooks = [endedExemptions.hook, removedChairs.hook]
+const copiedExemptionKind = 'meetings.exemption.copied'
+
+const copiedExemptionsHook = consequenceHook.implement(copiedExemptionKind, {
+  describe: (count) => ({ zh: `带到新支部的${count}项长期请假删除。`, en: `Long-term leave (${count}) is removed from the other branch.` }),
+  undo: (ctx, { record }) => ctx.query(sql`delete from meetings.exemption where county = ${record['county']} and id = ${record['id']}`),
+})
+
+export const departureHooks = [endedExemptions.hook, removedChairs.hook, copiedExemptionsHook]
 
 /** Ends a departed member's exemptions. After a merger or split, the new branch gets a copy. */
 export const exemptedMemberReference: PersonReference = personReference({
@@ -63,13 +72,14 @@ export const exemptedMemberReference: PersonReference = personReference({
     const isRunning = sql`(t.county, t.organisation_id, t.member_id) = (d.county, d.organisation_id, d.member_id)
     and t.year >= extract(year from d.left_on) and (t.ended_on is null or t.ended_on > d.left_on)`
     await ctx.query(sql`
-    insert into meetings.exemption (county, id, organisation_id, path, member_id, name, year, reason, ended_on, by_name)
+    with copied as (insert into meetings.exemption (county, id, organisation_id, path, member_id, name, year, reason, ended_on, by_name)
     select t.county, gen_random_uuid(), m.organisation_id, m.path, m.id, m.name, t.year, t.reason, t.ended_on, t.by_name
     from ${departures} d join meetings.exemption t on ${isRunning} join members.member m on (m.county, m.id) = (t.county, t.member_id)
     where ${isOnRoster} and exists (
       select from organisations.change c
       where c.kind in ('MERGE', 'SPLIT') and (c.organisation_id, c.other_id, c.effective_on) = (t.organisation_id, m.organisation_id, d.left_on))
-    on conflict do nothing`)
+    on conflict do nothing returning county, id, member_id)
+    insert into platform.consequence (cause_id, kind, record) select member_id, ${copiedExemptionKind}, jsonb_build_object('county', county, 'id', id) from copied`)
     await endedExemptions.run(ctx, {
       causeId: sql`d.member_id`,
       set: sql`ended_on = d.left_on, version = t.version + 1`,
@@ -127,14 +137,36 @@ async function cancelUpcoming(ctx: Context, { kind, from, into }: NodeChange): P
   if (branch.groupId === undefined) await escalateUnconfirmedRecords(ctx, branch)
 }
 
+/** Minutes must not stay with a branch that counts as never founded. */
+async function findMinutesOfNewBranch(ctx: Context, { into: { county, id, name } }: NodeChange): Promise<Partial<UndoPreview>> {
+  const held = await ctx.find(sql`
+    select from meetings.gathering where county = ${county} and organisation_id = ${id} and held_on is not null and state <> 'CANCELLED' limit 1`)
+  const blocker = {
+    zh: `${name}已有会议记录。请先撤销这些记录，或改为办理合并。`,
+    en: `${name} has held meetings. Void their minutes first, or merge the two branches instead.`,
+  }
+  return { blockers: held === undefined ? [] : [blocker] }
+}
+
 /** Also cancels the gatherings of a group. `getOpenMeetingWork` gives the preview. */
-export const organiserReference: Reference = nodeReference({
-  on: ['merged', 'dissolved'],
-  policy: 'end',
-  isLive: ({ county }) =>
-    sql`t.county = ${county} and t.state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and t.planned_start > platform.now()`,
-  run: cancelUpcoming,
-})
+export const organiserReference: Reference = nodeReference(
+  {
+    on: ['merged', 'dissolved'],
+    policy: 'end',
+    isLive: ({ county }) =>
+      sql`t.county = ${county} and t.state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and t.planned_start > platform.now()`,
+    run: cancelUpcoming,
+    undo: {
+      policy: 'keep',
+      warning: { zh: '因此取消的会议不恢复，请重新安排。', en: 'The meetings that it cancelled stay cancelled. Plan them again.' },
+    },
+  },
+  {
+    on: ['split'],
+    policy: 'history',
+    undo: { policy: 'keep', preview: findMinutesOfNewBranch },
+  },
+)
 
 /** Asks the superior to confirm a dissolved branch's unconfirmed records, and retracts the earlier requests. */
 async function escalateUnconfirmedRecords(ctx: Context, branch: MeetingScope): Promise<void> {

@@ -42,6 +42,10 @@ export const approvalReferences: References = {
         en: `Of its requests that await approval (${count}), those that can no longer succeed will end. Their requesters will be told.`,
       }),
       run: (ctx, { from, into }) => recheckApprovalsNaming(ctx, [from.id, into.id]),
+      undo: {
+        policy: 'keep',
+        warning: { zh: '因此终止的待复核申请须重新提交。', en: 'Requests for approval that it ended must be submitted again.' },
+      },
     },
     // The approvers above the new parent are asked.
     { on: ['moved'], policy: 'follow', run: (ctx, { from }) => requestStaffingCheck(ctx, from) },

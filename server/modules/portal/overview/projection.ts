@@ -24,7 +24,7 @@ const asIdList = (value: unknown): string[] => (typeof value === 'string' ? [val
 const relatedOrganisationIds = ({ data }: Event) => [...asIdList(data.from), ...asIdList(data.into), ...asIdList(data.newId)]
 
 /** Events that change an organisation's ancestors. */
-const treeEvents = new Set(['organisations.organisation.created', 'organisations.organisation.moved'])
+const treeEvents = new Set(['created', 'moved', 'changeVoided'].map((name) => `organisations.organisation.${name}`))
 
 /** Events of gatherings that have not started and so affect no count. */
 const uncountedEvents = new Set(['planned', 'postponed', 'cancelled', 'notified'].map((step) => `meetings.gathering.${step}`))

@@ -39,6 +39,13 @@ export const sessionUnitReference: Reference = nodeReference(
     isLive: () => sql`t.state = 'WAITING'`,
     what: { zh: '场尚未开始的考核', en: 'assessment sessions that have not begun' },
     run: notifyParticipants,
+    undo: {
+      policy: 'keep',
+      warning: {
+        zh: '已通知取消的考核场次，请重新通知参加人员。',
+        en: 'Tell the participants again of the assessment sessions that were called off.',
+      },
+    },
   },
   { on: ['moved'], policy: 'end', run: (ctx, { from }) => removeMovedMembers(ctx, from) },
 )

@@ -55,6 +55,13 @@ export const ownerReference: Reference = nodeReference({
     zh: `${count}件预约、申请或协议${kinds.zh}将自动终止。`,
     en: `Bookings, requests and agreements (${count}) will end${kinds.en}.`,
   }),
+  undo: {
+    policy: 'keep',
+    warning: {
+      zh: '因此终止的预约、申请或协议不恢复，请重新办理。',
+      en: 'The bookings, requests and agreements that it ended stay ended. Enter them again.',
+    },
+  },
   async run(ctx, { from }) {
     const open = await ctx.query(sql<{ county: string; id: string }>`
       select county, id from cases.case t where county = ${from.county} and organisation_id = ${from.id} and ${isWithdrawnSql}`)

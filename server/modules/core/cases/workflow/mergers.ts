@@ -1,5 +1,6 @@
 /** Hands the cases of an ended organisation or agency to its successor, or else to its superior. */
 import {
+  type Consequence,
   type Context,
   type NodeChange,
   nodeReference,
@@ -73,6 +74,20 @@ async function handOverOpenCases(ctx: Context, { from, into }: NodeChange): Prom
   for (const { code } of procedures) if (await findStepHooks(ctx, code)?.staysAfterMerger?.(ctx, from, into)) staying.push(code)
   const cases = await ctx.query(sql<{ county: string; id: string }>`
     select distinct county, case_id as id from cases.turn t where node_id = ${from.id} and ${isOpenExcept(staying)} order by 1, 2`)
+  await handOverCases(ctx, cases, from, into)
+}
+
+/** Gives back the cases that are still open. One in which the successor already had a part stays, because its turns cannot be told apart. */
+async function returnOpenCases(ctx: Context, { from, into }: NodeChange, turns: readonly Consequence[]): Promise<void> {
+  const idsOf = (rows: readonly Consequence[]) => rows.map(({ record }) => record['id'])
+  const shared = turns.filter(({ before }) => 'first' in before)
+  const cases = await ctx.query(sql<{ county: string; id: string }>`
+    select county, case_id as id from cases.turn t where id = any(${idsOf(turns)}::uuid[]) and node_id = ${into.id} and ${isOpenExcept([])}
+    group by 1, 2 having not bool_or(t.id = any(${idsOf(shared)}::uuid[])) order by 1, 2`)
+  await handOverCases(ctx, cases, into, from)
+}
+
+async function handOverCases(ctx: Context, cases: readonly { county: string; id: string }[], from: Node, into: Node): Promise<void> {
   for (const key of cases) await handOverCase(ctx, key, from, into)
   // The successor's only officer may be barred from a case that it has taken over.
   if (cases.length > 0) await requestStaffingCheck(ctx, into)
@@ -99,6 +114,10 @@ const escalation = {
     en: `Pending cases (${count}) will move to the parent organisation${kinds.en}.`,
   }),
   run: (ctx: Context, { from }: NodeChange) => recheckCasesAt(ctx, [from.id]),
+  undo: {
+    policy: 'keep',
+    warning: { zh: '已移交上级的办件仍由上级办理。', en: 'The cases that went to the parent organisation stay there.' },
+  },
 } as const
 
 export const officeReference: Reference = nodeReference(
@@ -112,6 +131,7 @@ export const officeReference: Reference = nodeReference(
       en: `Open cases (${count}) will go to the organisation that takes over${kinds.en}. If its committee differs, transfers must be requested again.`,
     }),
     run: handOverOpenCases,
+    undo: { policy: 'custom', run: returnOpenCases },
   },
   { ...escalation, on: ['merged'], isLive: () => sql`${awaitsOnlyOwnOffice} and not ${isOpenExcept(confidentialCodes)}` },
   {
@@ -129,6 +149,7 @@ export const officeReference: Reference = nodeReference(
       en: `The parent organisation will follow the ${count} open cases that others are handling${kinds.en}.`,
     }),
     run: (ctx, { from, into }) => moveTurns(ctx, from.id, into, isFollowing),
+    undo: { policy: 'restore' },
   },
   {
     on: ['moved'],

@@ -1,8 +1,9 @@
-/** Demo history: the documents that approved the current terms, and a renamed branch in each prefecture. */
+/** Demo history: the documents that approved the current terms, a renamed branch in each prefecture, and a voided document. */
 import { type Context, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { applyChangeDocument } from '../change.ts'
 import { findNodes } from '../nodes.ts'
+import { voidChangeDocument } from '../voidChange.ts'
 import { getDemoActor } from './actor.ts'
 
 const trades = ['种植', '养殖', '乡村旅游', '农产品加工']
@@ -42,5 +43,11 @@ async function renameBranches(ctx: Context, services: Services): Promise<void> {
     }
     const clerk = await getDemoActor(ctx, services, branch, 'COMMITTEE_ADMIN')
     await clerk.run(on, (past) => applyChangeDocument(past, branch, crypto.randomUUID(), document))
+    const change = { kind: 'EXCEPTION' as const, ruleId: 'ORG-BRANCH-MAX', reason: '党员居住集中，暂不分设', until: null }
+    const mistake = { ...document, documentNo: document.documentNo.replace('党发', '党复'), note: '', change }
+    await clerk.run(on, async (past) => {
+      const { id: changeId } = await applyChangeDocument(past, branch, crypto.randomUUID(), mistake)
+      await voidChangeDocument(past, services, branch, changeId, '批复的是邻村党支部，录入时选错')
+    })
   }
 }

@@ -13,6 +13,7 @@ export type ChangeRow = z.output<typeof Shape>
 export function ChangeRecord({ record }: { record: ChangeRow }) {
   const t = useT()
   const language = useLanguage()
+  const { voided } = record
   return (
     <DescriptionList
       facts={[
@@ -29,6 +30,9 @@ export function ChangeRecord({ record }: { record: ChangeRow }) {
         [t('console.change.noteField'), record.note],
         [t('console.change.byName'), record.byName],
         [t('console.change.at'), formatDateTime(record.at, language)],
+        ...(voided === null
+          ? []
+          : [[t('console.change.voided'), t('console.change.voidedBy', { ...voided, at: formatDateTime(voided.at, language) })] as const]),
       ]}
     />
   )

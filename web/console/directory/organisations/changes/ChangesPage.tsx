@@ -1,6 +1,7 @@
 import { Link, useLocation } from 'wouter'
 import { agreementStates, listAgreements } from '#contract/portal/agreements'
 import { changeKinds, listChanges, putChange } from '#contract/directory/organisations'
+import { voidChange } from '#contract/directory/organisationVoiding'
 import { formatDateTime } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
@@ -13,6 +14,7 @@ import type { Column } from '../../../ui/list/DataTable.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
 import { ChangeForm } from './ChangeForm.tsx'
 import { type ChangeRow, ChangeRecord } from './ChangeRecord.tsx'
+import { VoidChange } from './VoidChange.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 
 /**
@@ -23,7 +25,7 @@ export function ChangesPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const may = usePermission()
   const [, navigate] = useLocation()
-  const request = usePagedOperation(listChanges, { params: { organisationId: organisation.id }, query: { limit: 100 } })
+  const request = usePagedOperation(listChanges, { params: { organisationId: organisation.id }, query: { limit: 100, voided: 'shown' } })
   const columns = useChangeColumns()
   return (
     <ListPage
@@ -37,7 +39,15 @@ export function ChangesPage({ organisation }: { organisation: Organisation }) {
       panes={{
         change(id) {
           const record = request.data?.items.find((row) => row.id === id)
-          return record && { title: record.documentNo, body: <ChangeRecord record={record} /> }
+          const body = record && (
+            <div className="stack">
+              <ChangeRecord record={record} />
+              {may('change:organisation') && record.voided === null && (
+                <VoidChange key={id} organisationId={organisation.id} changeId={id} />
+              )}
+            </div>
+          )
+          return record && { title: record.documentNo, body }
         },
         new: (kind, open) => ({
           title: t('console.changes.new'),
@@ -67,7 +77,8 @@ function PendingApprovals({ organisationId }: { organisationId: string }) {
   const localize = useLocalize()
   const { mine = [], others = [] } = useOperation(listAgreements, {}).data ?? {}
   const waiting = [...mine, ...others].filter(
-    (one) => one.state === 'ASKED' && one.operation === putChange.id && one.organisationId === organisationId,
+    (one) =>
+      one.state === 'ASKED' && [putChange.id, voidChange.id].some((id) => id === one.operation) && one.organisationId === organisationId,
   )
   return waiting.map(({ id, about }) => (
     <p key={id} className="note">
@@ -81,7 +92,15 @@ function useChangeColumns(): Column<ChangeRow>[] {
   const t = useT()
   const language = useLanguage()
   return [
-    { key: 'no', title: t('console.change.documentNo'), cell: (row) => <b>{row.documentNo}</b> },
+    {
+      key: 'no',
+      title: t('console.change.documentNo'),
+      cell: (row) => (
+        <>
+          <b>{row.documentNo}</b> {row.voided && <StatusBadge tone="calm">{t('console.change.voided')}</StatusBadge>}
+        </>
+      ),
+    },
     { key: 'kind', title: t('console.change.kind'), cell: (row) => t(changeKinds.words[row.change.kind]) },
     { key: 'organisation', title: t('console.change.organisation'), cell: (row) => placeName(row.organisationName) },
     { key: 'decided', title: t('console.change.decidedOn'), cell: (row) => row.decidedOn, hideWhenNarrow: true },
