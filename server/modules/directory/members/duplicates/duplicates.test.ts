@@ -6,7 +6,7 @@ import { listMemberMerges, mergeMembers, previewMemberMerge, undoMemberMerge } f
 import { getMember, putMember } from '#contract/directory/members'
 import { decideEnrolments, enrolMembers } from '#contract/education/classes'
 import { putAttendance } from '#contract/party-life/attendance'
-import { getGathering, listMyGatherings, notifyGathering, putGathering } from '#contract/party-life/meetings'
+import { getGathering, listMyGatherings, notifyGathering, putGathering, startGathering } from '#contract/party-life/meetings'
 import { confirmGathering, putRecord } from '#contract/party-life/record'
 import { getReview, openRatings, putReview } from '#contract/party-life/reviews'
 import { putStudyPlan } from '#contract/party-life/study'
@@ -32,7 +32,7 @@ let department: Person
 let branchCount = 0
 
 beforeAll(async () => {
-  const branches = Array.from({ length: 20 }, (_, n) => ({
+  const branches = Array.from({ length: 24 }, (_, n) => ({
     name: `第${n}支部`,
     kind: 'BRANCH' as const,
     above: '甲镇党委',
@@ -355,3 +355,36 @@ test('the preview warns of imported dues and hours that the record that stays wo
   expect(await pair.preview(keptId, duplicateId)).toMatch(/另一条的更多.*“党费交至”月份更晚/)
   expect(await pair.preview(duplicateId, keptId)).not.toContain('另一条的')
 })
+
+test.each([
+  { chair: 'duplicateId', present: 'keptId' },
+  { chair: 'keptId', present: 'duplicateId' },
+] as const)(
+  'the record that stays chairs and attends an open meeting if $chair chaired and $present attended',
+  async ({ chair, present }) => {
+    const pair = await createPair()
+    const { secretary, branch, keptId } = pair
+    const [params, at] = [{ organisationId: branch.id, gatheringId: randomUUID() }, '2027-03-10T09:00:00+08:00']
+    await secretary.call(putGathering, {
+      params,
+      body: {
+        title: '党课',
+        segments: [{ id: randomUUID(), kind: 'PARTY_LECTURE' }],
+        mode: 'ONSITE',
+        hostId: pair[chair],
+        plannedStart: at,
+      },
+    })
+    await secretary.call(startGathering, { params, body: { at } })
+    await secretary.call(putAttendance, { params, body: { rows: [{ memberId: pair[present], state: 'PRESENT_ONSITE', deviceAt: at }] } })
+    async function read() {
+      const { hostId, roster } = await secretary.call(getGathering, { params })
+      return { hostId, roll: Object.fromEntries(roster.map(({ memberId, state, expected }) => [memberId, { state, expected }])) }
+    }
+    const before = await read()
+    await pair.merge()
+    expect(await read()).toEqual({ hostId: keptId, roll: { [keptId]: { state: 'PRESENT_ONSITE', expected: true } } })
+    await pair.undo()
+    expect(await read()).toEqual(before)
+  },
+)
