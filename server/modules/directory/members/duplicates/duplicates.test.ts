@@ -11,6 +11,8 @@ import { confirmGathering, putRecord } from '#contract/party-life/record'
 import { getReview, openRatings, putReview } from '#contract/party-life/reviews'
 import { putStudyPlan } from '#contract/party-life/study'
 import { listAgreements } from '#contract/portal/agreements'
+import { grantPost } from '#contract/portal/posts'
+import { listMyTasks } from '#contract/portal/tasks'
 import { listBranchAccounts } from '#modules/membership/dues'
 import { insert, setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
@@ -388,3 +390,19 @@ test.each([
     expect(await read()).toEqual(before)
   },
 )
+
+test('an undo offers back the posts that the merge ended', async () => {
+  const pair = await createPair()
+  const recorder = await testApp.signIn('RECORDER', pair.branch, { memberId: pair.duplicateId })
+  const security = await testApp.signIn('SECURITY_ADMIN', '省委')
+  const listOffers = async () => (await security.call(listMyTasks)).items.filter(({ kind }) => kind === 'identity.regrant')
+  await pair.merge()
+  expect(await listOffers()).toEqual([])
+  await pair.undo()
+  expect(await listOffers()).toHaveLength(1)
+  const params = { organisationId: pair.branch.id, postId: randomUUID() }
+  await withApproval(await testApp.signIn('ORG_DEPARTMENT', '省委'), () =>
+    security.call(grantPost, { params, body: { holderOf: recorder.postId, role: 'RECORDER', from: '2027-03-10', until: null } }),
+  )
+  expect(await listOffers()).toEqual([])
+})

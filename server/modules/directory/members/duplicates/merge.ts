@@ -28,6 +28,7 @@ import { type Plan, planCorrection } from '../corrections/plan.ts'
 import { assertVoidAllowed, lockMember } from '../corrections/request.ts'
 import { findMemberStatus } from '../currentStatus.ts'
 import { loadMemberAccounts } from '../membership.ts'
+import { withEndedOfficesRecorded } from '../offices.ts'
 import { notifyKeptMember, requireMergeApproval } from './approval.ts'
 import { findMerge, getRecord, type MergedRecord, nameRecord } from './rows.ts'
 
@@ -163,8 +164,10 @@ export async function applyDuplicateMerge(
   await withTreeScope(ctx, async (treeCtx) => {
     await insertMerge(treeCtx, merge)
     await applyMerge(treeCtx, merge, 'request')
+    await withEndedOfficesRecorded(treeCtx, merge.duplicateId, voiding.home.path, () =>
+      applyCorrection(treeCtx, services, voiding, { correctionId: merge.id, reason: `重复登记，已合并：${reason}` }),
+    )
   })
-  await applyCorrection(ctx, services, voiding, { correctionId: merge.id, reason: `重复登记，已合并：${reason}` })
   await addJob(ctx, followMergeJob.name, { id: merge.id })
 }
 
