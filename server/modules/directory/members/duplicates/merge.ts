@@ -30,7 +30,7 @@ import { findMemberStatus } from '../currentStatus.ts'
 import { loadMemberAccounts } from '../membership.ts'
 import { withEndedOfficesRecorded } from '../offices.ts'
 import { notifyKeptMember, requireMergeApproval } from './approval.ts'
-import { findMerge, getRecord, type MergedRecord, nameRecord } from './rows.ts'
+import { findMerge, getRecord, lockMerge, type MergedRecord, nameRecord } from './rows.ts'
 
 const say = (zh: string, en: string): LocalizedText => ({ zh, en })
 
@@ -178,6 +178,22 @@ async function markEdited(ctx: Context, { county, id, home }: MergedRecord): Pro
 }
 
 /**
+ * Locks both records in the order of their ids, and returns them as they are then. It checks the scope first, so that a caller cannot
+ * lock a record outside it.
+ * @throws DomainError NOT_FOUND
+ */
+export async function lockRecords(
+  ctx: Context,
+  node: Node,
+  { keptId, duplicateId }: Pick<PersonMerge, 'keptId' | 'duplicateId'>,
+): Promise<[kept: MergedRecord, duplicate: MergedRecord]> {
+  const ids = [keptId, duplicateId].toSorted()
+  for (const id of ids) await getRecord(ctx, node, id)
+  for (const id of ids) await lockMember(ctx, id)
+  return [await getRecord(ctx, node, keptId), await getRecord(ctx, node, duplicateId)]
+}
+
+/**
  * Merges a duplicate into a record once a superior approves. Idempotent.
  * @throws DomainError NOT_FOUND, WRONG_STATE, ID_TAKEN, AGREEMENT_NEEDED
  */
@@ -189,8 +205,7 @@ export async function mergeDuplicate(
   body: BodyOf<typeof mergeMembers>,
 ): Promise<void> {
   const { duplicateId, reason } = body
-  for (const memberId of [keptId, duplicateId].toSorted()) await lockMember(ctx, memberId)
-  const [kept, duplicate] = [await getRecord(ctx, node, keptId), await getRecord(ctx, node, duplicateId)]
+  const [kept, duplicate] = await lockRecords(ctx, node, { keptId, duplicateId })
   const done = await findMerge(ctx, sql`id = ${id}`)
   if (done?.keptId === keptId && done.duplicateId === duplicateId) return
   if (done !== undefined) throw new DomainError('ID_TAKEN')
@@ -221,7 +236,7 @@ export async function mergeDuplicate(
 export const followMergeJob: Job = {
   name: 'members.followMerge',
   async work(ctx, { id }) {
-    const merge = await findMerge(ctx, sql`id = ${id}`)
+    const merge = await lockMerge(ctx, String(id))
     if (merge === undefined) return
     await (merge.undoneAt === null ? applyMerge : undoMerge)(ctx, merge, 'job')
     const records = await ctx.query(sql<{ county: string; nodeId: string; path: string; subjectId: string }>`

@@ -43,9 +43,16 @@ export async function getRecord(ctx: Context, { path }: Node, memberId: string):
   return { ...record, home }
 }
 
+const selectStoredMerge = (condition: RawBuilder<unknown>) => sql<StoredMerge>`
+  select county, id, kept_id, duplicate_id, replaced, merged_at::text, undone_at from members.merge where ${condition} limit 1`
+
+/** Finds a merge without locking it. */
 export const findMerge = (ctx: Context, condition: RawBuilder<unknown>): Promise<StoredMerge | undefined> =>
-  ctx.find(sql<StoredMerge>`
-    select county, id, kept_id, duplicate_id, replaced, merged_at::text, undone_at from members.merge where ${condition} limit 1 for update`)
+  ctx.find(selectStoredMerge(condition))
+
+/** Finds and locks a merge, so that its undo and its job do not overlap. A request must lock the two records first. */
+export const lockMerge = (ctx: Context, id: string): Promise<StoredMerge | undefined> =>
+  ctx.find(sql<StoredMerge>`${selectStoredMerge(sql`id = ${id}`)} for update`)
 
 const dayOfMoment = (column: string) => sql`(${sql.ref(column)} at time zone 'Asia/Shanghai')::date`
 

@@ -16,14 +16,13 @@ import {
 } from '#platform'
 import { withTreeScope } from '../branchScope.ts'
 import { saveStatus } from '../change.ts'
-import { lockMember } from '../corrections/request.ts'
 import { restoreGroup, stayAt } from '../corrections/stays.ts'
 import { findMemberStatus } from '../currentStatus.ts'
 import { encryptPersonalNumbers } from '../personalNumbers.ts'
 import { assertIdentityNumberFree } from '../uniqueIdentity.ts'
 import { notifyKeptMember, requireMergeApproval } from './approval.ts'
-import { followMergeJob } from './merge.ts'
-import { findMerge, getRecord, type MergedRecord, nameRecord, type StoredMerge } from './rows.ts'
+import { followMergeJob, lockRecords } from './merge.ts'
+import { findMerge, lockMerge, type MergedRecord, nameRecord, type StoredMerge } from './rows.ts'
 
 const effects = [
   {
@@ -73,10 +72,11 @@ export async function undoDuplicateMerge(
   { memberId, mergeId }: Record<'memberId' | 'mergeId', string>,
   reason: string,
 ): Promise<void> {
-  const merge = await findMerge(ctx, sql`id = ${mergeId} and ${memberId} in (kept_id, duplicate_id)`)
+  const pair = await findMerge(ctx, sql`id = ${mergeId} and ${memberId} in (kept_id, duplicate_id)`)
+  if (pair === undefined) throw new DomainError('NOT_FOUND')
+  const [kept, duplicate] = await lockRecords(ctx, node, pair)
+  const merge = await lockMerge(ctx, mergeId)
   if (merge === undefined) throw new DomainError('NOT_FOUND')
-  for (const id of [merge.keptId, merge.duplicateId].toSorted()) await lockMember(ctx, id)
-  const [kept, duplicate] = [await getRecord(ctx, node, merge.keptId), await getRecord(ctx, node, merge.duplicateId)]
   if (merge.undoneAt !== null) return
   if ((await findMerge(ctx, sql`kept_id = ${kept.id} and undone_at is null and merged_at > ${merge.mergedAt}`)) !== undefined)
     throw domainError(
