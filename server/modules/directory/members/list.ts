@@ -126,7 +126,16 @@ function personalFilters({
   return filters
 }
 
-/** Lists the members of a subtree with keyset pagination. Without filters, the totals come from the tallies. */
+/**
+ * SQL: the registration of `m` was voided, alone or by a merge. Such a record is stored as a former member, but has no affiliation. A
+ * record whose merge was undone keeps the voided entry, and has its affiliations again.
+ */
+const isVoidedRecord = sql`(m.stage = 'FORMER' and exists (
+  select from members.voided_change v
+  where v.county = m.county and v.member_id = m.id and v.kind in ('REGISTERED', 'MOVED_IN', 'ADMITTED') and v.other_id is null
+    and not exists (select from members.affiliation a where a.county = v.county and a.member_id = v.member_id)))`
+
+/** Lists the members of a subtree with keyset pagination. Omits voided and merged records. Without filters, the totals come from the tallies. */
 export async function queryMembers(ctx: Context, node: Node, query: Query) {
   const scope = new Scope(node.path)
   const { asOf, stage, membership, mobility, sort, limit } = query
@@ -149,7 +158,9 @@ export async function queryMembers(ctx: Context, node: Node, query: Query) {
   const disabled = allowBitmaps('off')
   const from = memberRelation(node, asOf)
   const found = searchConditions(typed)
-  const wheres = (found.length === 0 ? [sql`true`] : found).map((match) => sql.join([match, ...filters], sql` and `))
+  const mayListVoided = asOf === undefined && (stage === undefined || stage === 'FORMER')
+  const conditions = mayListVoided ? [...filters, sql`not ${isVoidedRecord}`] : filters
+  const wheres = (found.length === 0 ? [sql`true`] : found).map((match) => sql.join([match, ...conditions], sql` and `))
   const after = afterKey === undefined ? sql`` : sql`and (${key}, m.id) > (${afterKey}, ${afterId}::uuid)`
   const firsts = unionAll(
     wheres,

@@ -2,8 +2,9 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getCase, getMyCase, openCase } from '#contract/core/cases'
+import { listMemberChanges } from '#contract/directory/memberChanges'
 import { listMemberMerges, mergeMembers, previewMemberMerge, undoMemberMerge } from '#contract/directory/memberMerges'
-import { getMember, putMember } from '#contract/directory/members'
+import { getMember, listMembers, putMember } from '#contract/directory/members'
 import { decideEnrolments, enrolMembers } from '#contract/education/classes'
 import { putAttendance } from '#contract/party-life/attendance'
 import { getGathering, listMyGatherings, notifyGathering, putGathering, startGathering } from '#contract/party-life/meetings'
@@ -405,4 +406,30 @@ test('an undo offers back the posts that the merge ended', async () => {
     security.call(grantPost, { params, body: { holderOf: recorder.postId, role: 'RECORDER', from: '2027-03-10', until: null } }),
   )
   expect(await listOffers()).toEqual([])
+})
+
+test('the member list has former members, but no merged or voided record, whose history stays readable', async () => {
+  const pair = await createPair()
+  const { secretary, branch, keptId, duplicateId } = pair
+  const params = { organisationId: branch.id }
+  const [voidedId, deadId] = [await register(pair), await register(pair)]
+  const enteredAsFormerId = await register(pair, { stage: 'FORMER', membership: 'TERMINATED', branchSince: null })
+  await recordStatusChange(pair, { memberId: deadId, name: '普发兴' }, 'DIED', { on: '2027-02-01' })
+  await correctChange(pair, voidedId, 'REGISTERED')
+  await pair.merge()
+  async function list(query: { stage?: 'FORMER'; q?: string }) {
+    const { items, total } = await secretary.call(listMembers, { params, query })
+    return { ids: new Set(items.map(({ id }) => id)), total }
+  }
+  const formerIds = [deadId, enteredAsFormerId]
+  expect(await list({ stage: 'FORMER' })).toEqual({ ids: new Set(formerIds), total: 2 })
+  expect(await list({ q: 'pfx' })).toEqual({ ids: new Set([keptId, ...formerIds]), total: 3 })
+  expect(await list({})).toEqual({ ids: new Set([keptId, ...formerIds]), total: 1 })
+  const { items: changes } = await secretary.call(listMemberChanges, { params, query: {} })
+  expect(changes.filter(({ voided }) => voided !== null)).toMatchObject([{ memberId: voidedId }, { memberId: duplicateId }])
+  expect(await secretary.call(getMember, { params: { ...params, memberId: duplicateId } })).toMatchObject({ stage: 'FORMER' })
+
+  await pair.undo()
+  await recordStatusChange(pair, { memberId: duplicateId, name: '普发兴' }, 'DIED', { on: '2027-02-01' })
+  expect((await list({ stage: 'FORMER' })).ids).toEqual(new Set([...formerIds, duplicateId]))
 })
