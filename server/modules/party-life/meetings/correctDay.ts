@@ -1,15 +1,14 @@
 /** Corrects the day of a confirmed record. The times of day stay, and the roster becomes that of the new day. */
 import { Day } from '#contract/schemas'
 import { type Context, type LocalizedText, type Services, sql } from '#platform'
-import { countRoster, dayOf, formatDayWithYear, isCommitteeMeeting, isLateEntry, validateActualTimes } from '#rules'
+import { countRoster, dayOf, formatDayWithYear, isLateEntry, validateActualTimes } from '#rules'
 import { storeVerdicts } from './confirm.ts'
 import { listDependentCases } from './dependentCases.ts'
 import { getExemptionsOn } from './exemptions.ts'
-import { floatingPeople } from './floatingPeople.ts'
 import { heldOn, type Roster, rosterRows, type StoredGathering } from './read.ts'
 import { evaluateResolutions } from './record.ts'
 import { incrementRevision } from './revisions.ts'
-import { listExpectedMembers, snapshotRoster } from './roster.ts'
+import { listExpectedMembers, listFloatingGuests, snapshotRoster } from './roster.ts'
 import type { MeetingScope } from './scope.ts'
 import { assertStepAllowed } from './states.ts'
 import type { CorrectionPreview } from './void.ts'
@@ -40,14 +39,6 @@ type Person = Pick<Roster[number], 'memberId' | 'name'>
 const isPresent = ({ state }: Roster[number]): boolean => state.startsWith('PRESENT')
 const omit = <One extends Person>(some: readonly One[], others: readonly Person[]): One[] =>
   some.filter(({ memberId }) => !others.some((other) => other.memberId === memberId))
-
-/** Lists the floating members whom the gathering would expect on that day. */
-const listGuests = async (
-  ctx: Context,
-  organisation: MeetingScope,
-  { segments, groupId }: StoredGathering,
-  day: string,
-): Promise<Person[]> => (isCommitteeMeeting(segments) ? [] : floatingPeople(ctx).guestsOf(ctx, organisation, groupId, day))
 
 function describeRosterChange(roster: Roster, people: readonly Person[]): LocalizedText[] {
   const counted = roster.filter(({ expected }) => expected)
@@ -119,7 +110,7 @@ export async function previewDayCorrection(
   if (rosterObstacle !== undefined) return { effects: [], obstacle: rosterObstacle }
   const effects = [
     { zh: `会议次数、学时和长期免到改按${zh}计算。`, en: `The meeting, its study hours and exemptions count as of ${en}.` },
-    ...(isImported ? [] : describeRosterChange(roster, [...members, ...(await listGuests(ctx, organisation, gathering, day))])),
+    ...(isImported ? [] : describeRosterChange(roster, [...members, ...(await listFloatingGuests(ctx, organisation, gathering, day))])),
     ...(await listDependentCases(ctx, services, organisation, gathering)).map(({ name }) => ({
       zh: `${name.zh}引用了本次会议，请核对其中的日期。`,
       en: `The case ${name.en} cites this meeting. Check its dates.`,
@@ -131,7 +122,7 @@ export async function previewDayCorrection(
 /** `snapshotRoster` keeps every mark, so those that the day makes wrong go first: of guests who had not come yet, and of exempt members. */
 async function moveRoster(ctx: Context, organisation: MeetingScope, gathering: StoredGathering, day: string): Promise<void> {
   const isOnRoster = sql`county = ${gathering.county} and gathering_id = ${gathering.id}`
-  const guestIds = (await listGuests(ctx, organisation, gathering, day)).map(({ memberId }) => memberId)
+  const guestIds = (await listFloatingGuests(ctx, organisation, gathering, day)).map(({ memberId }) => memberId)
   const isOtherGuest = sql`${isOnRoster} and capacity = 'FLOW_IN' and member_id <> all(${guestIds}::uuid[])`
   await ctx.query(sql`delete from meetings.attendance where ${isOtherGuest} and not starts_with(state, 'PRESENT')`)
   await ctx.query(sql`update meetings.attendance set expected = false where ${isOtherGuest}`)

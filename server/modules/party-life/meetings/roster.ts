@@ -27,6 +27,15 @@ export async function listExpectedMembers(
   return all.filter((member) => seats.some((seat) => seat.memberId === member.memberId))
 }
 
+/** Lists the floating members whom a gathering expects on a day. A committee meeting expects none. */
+export const listFloatingGuests = async (
+  ctx: Context,
+  organisation: Node,
+  { segments, groupId }: Pick<StoredGathering, 'segments' | 'groupId'>,
+  day: string,
+): Promise<{ memberId: string; name: string }[]> =>
+  isCommitteeMeeting(segments) ? [] : floatingPeople(ctx).guestsOf(ctx, organisation, groupId, day)
+
 /** SQL condition: the row has no reply or mark yet. Includes members excused automatically, whose absence or exemption may have ended. */
 const hasNoResponse = sql<boolean>`(known.coming_at is null and (known.state = 'EXPECTED' or (known.state = 'EXCUSED_LONG_TERM' and known.leave_reason is not null)))`
 
@@ -41,9 +50,7 @@ export async function snapshotRoster(ctx: Context, organisation: Node, gathering
   const exempt = new Map(await getExemptionsOn(ctx, organisation, dayOf(new Date(gathering.plannedStart))))
   // Floating members who take part at a host are excused at home (FLOW-LIFE).
   for (const id of await floatingPeople(ctx).awayFrom(ctx, organisation, on)) if (!exempt.has(id)) exempt.set(id, 'FLOATING')
-  const flowIn = isCommitteeMeeting(gathering.segments)
-    ? []
-    : (await floatingPeople(ctx).guestsOf(ctx, organisation, gathering.groupId, on)).filter(({ memberId }) => !ids.includes(memberId))
+  const flowIn = (await listFloatingGuests(ctx, organisation, gathering, on)).filter(({ memberId }) => !ids.includes(memberId))
   const flowInIds = flowIn.map(({ memberId }) => memberId)
   const guests = gathering.guests
     .map(({ id, memberId, ...guest }) => ({ ...guest, id: memberId ?? deriveGuestId(`${gathering.id} ${id}`) }))
