@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Member, MemberRow } from '#contract/directory/members'
 import { nameOf, selectSeatTitles } from '#modules/directory/organisations'
-import { type Context, sql } from '#platform'
+import { type Context, type RawBuilder, sql } from '#platform'
 import { dayOf } from '#rules'
 import { lastDayInOtherBranch } from './affiliation.ts'
 import { isAssumedRegistrationSql } from './ledger.ts'
@@ -15,6 +15,9 @@ export type MemberDbRow = Omit<z.output<typeof Member>, 'counts' | 'monthOnlyDat
 }
 export type MemberListDbRow = Omit<z.output<typeof MemberRow>, 'counts' | 'monthOnlyDates'> &
   Pick<MemberDbRow, 'rightsSuspendedUntil' | 'monthOnly'>
+
+/** SQL: the day of a `timestamptz` column in Asia/Shanghai. */
+export const dayOfMoment = (column: string): RawBuilder<string> => sql`(${sql.ref(column)} at time zone 'Asia/Shanghai')::date`
 
 export const rowColumns = sql`m.id, m.county, m.organisation_id, m.group_id, m.name, m.gender, m.stage, m.membership,
   m.contact, m.mobility, m.joined_on, m.month_only, m.phone_masked, m.rights_suspended_until,

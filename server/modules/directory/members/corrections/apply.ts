@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { endSeats } from '#modules/directory/organisations'
 import {
   addJob,
+  type Consequence,
   type Context,
   joinSentences,
   describeConsequences,
@@ -195,6 +196,16 @@ async function notifyOfCorrection(
   }
 }
 
+const undoJobName = 'members.undoConsequences'
+
+/** Marks a member's consequences as undone, and queues the job that restores their records. */
+export async function queueConsequenceUndo(ctx: Context, memberId: string, consequences: readonly Consequence[]): Promise<void> {
+  if (consequences.length === 0) return
+  const ids = consequences.map(({ id }) => id)
+  await markConsequencesUndone(ctx, ids)
+  await addJob(ctx, undoJobName, { memberId, ids })
+}
+
 /** Applies a plan that has no obstacle. The caller must have locked the member and obtained any approval. */
 export const applyCorrection = (outer: Context, services: Services, plan: Plan, correction: Correction): Promise<void> =>
   withTreeScope(outer, async (ctx) => {
@@ -205,9 +216,7 @@ export const applyCorrection = (outer: Context, services: Services, plan: Plan, 
     await correctRecord(ctx, services, plan, correction)
     await plan.sourceCase?.correct(ctx, correction.reason)
     await rejectApprovals(ctx, sql`t.matter = ${hashOfMatter(correctMemberChange, matterOf(change.entry))}`, '该记录已另行撤销或更正。')
-    const ids = consequences.map(({ id }) => id)
-    await markConsequencesUndone(ctx, ids)
-    if (ids.length > 0) await addJob(ctx, 'members.undoConsequences', { memberId, ids })
+    await queueConsequenceUndo(ctx, memberId, consequences)
     const branches = [...new Map([plan.branch, plan.otherBranch ?? plan.home, plan.home].map((node) => [node.id, node])).values()]
     const data = { since: on < change.entry.on ? on : change.entry.on }
     for (const branch of branches) ctx.happened('members.member.corrected', branch, memberId, { data })
@@ -217,7 +226,7 @@ export const applyCorrection = (outer: Context, services: Services, plan: Plan, 
 
 /** Restores what a voided change had ended. Its event then applies the departure that remains, if only the day was corrected. */
 export const undoConsequencesJob = (services: Services): Job => ({
-  name: 'members.undoConsequences',
+  name: undoJobName,
   async work(ctx, { memberId, ids }) {
     await undoConsequences(ctx, services, ids as string[])
     const member = await ctx.find(sql<{ county: string; nodeId: string; path: string; subjectId: string }>`

@@ -4,12 +4,12 @@ import { correctMemberChange, type listMemberChanges, type MemberChange } from '
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { nameOf } from '#modules/directory/organisations'
 import { type Context, hashOfMatter, listPendingMatters, type Node, pageByOffset, Scope, sql } from '#platform'
+import { dayOfMoment } from '../rows.ts'
 import { matterOf } from './changes.ts'
 import { hasOwnDay } from './plan.ts'
 
 type Row = Omit<z.output<typeof MemberChange>, 'canAmend' | 'awaitsApproval'> & { otherId: string | null; recordedAt: string }
 
-const dayOfMoment = (column: string) => sql`(${sql.ref(column)} at time zone 'Asia/Shanghai')::date`
 const sharedColumns = sql`county, id, member_id, organisation_id, kind, on_day, paper, other_id, recorded_at, place`
 
 /** A branch's list also has the entries of former members whose records a merger has brought. */

@@ -71,7 +71,8 @@ export interface Plan {
   isDayImpossible: boolean
 }
 
-const say = (zh: string, en: string): LocalizedText => ({ zh, en })
+/** Pairs a Chinese text with its English. */
+export const say = (zh: string, en: string): LocalizedText => ({ zh, en })
 
 /** Checks whether an entry of this kind has a day of its own. The days of joining are fields of the member's record. */
 export const hasOwnDay = ({ kind, otherId }: Pick<StoredEntry, 'kind' | 'otherId'>): boolean =>

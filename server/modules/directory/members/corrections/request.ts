@@ -24,7 +24,7 @@ import { dayOf, listRecordWarnings, maskIdentity, maskPhone } from '#rules'
 import { assertNoPendingDecision, withTreeScope } from '../branchScope.ts'
 import { memberCountDelta } from '../change.ts'
 import { checkDates } from '../dates.ts'
-import { findMerge } from '../duplicates/rows.ts'
+import { hasActiveMerge } from '../duplicates/rows.ts'
 import { recordImpossibleDay } from '../ledger.ts'
 import { assertNoProtectedPost, getApproverPermission, loadMemberAccounts } from '../membership.ts'
 import { parseIdentityNumber } from '../personalNumbers.ts'
@@ -111,7 +111,7 @@ export async function assertVoidAllowed(
 
 /** @throws DomainError WRONG_STATE if voiding a registration would lose what the record holds, and those of `assertVoidAllowed` */
 async function assertCorrectionAllowed(ctx: Context, services: Services, plan: Plan): Promise<void> {
-  if (plan.change.isRegistration && (await findMerge(ctx, sql`kept_id = ${plan.member.memberId} and undone_at is null`)) !== undefined)
+  if (plan.change.isRegistration && (await hasActiveMerge(ctx, plan.member.memberId)))
     throw domainError(
       'WRONG_STATE',
       '另有记录已并入本条，请先撤销合并。',

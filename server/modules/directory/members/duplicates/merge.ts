@@ -24,15 +24,13 @@ import { withTreeScope } from '../branchScope.ts'
 import { saveStatus } from '../change.ts'
 import { applyCorrection } from '../corrections/apply.ts'
 import { describeOtherEffects } from '../corrections/effects.ts'
-import { type Plan, planCorrection } from '../corrections/plan.ts'
+import { type Plan, planCorrection, say } from '../corrections/plan.ts'
 import { assertVoidAllowed, lockMember } from '../corrections/request.ts'
 import { findMemberStatus } from '../currentStatus.ts'
 import { loadMemberAccounts } from '../membership.ts'
 import { withEndedOfficesRecorded } from '../offices.ts'
 import { notifyKeptMember, requireMergeApproval } from './approval.ts'
-import { findMerge, getRecord, lockMerge, type MergedRecord, nameRecord } from './rows.ts'
-
-const say = (zh: string, en: string): LocalizedText => ({ zh, en })
+import { findMerge, getRecord, hasActiveMerge, lockMerge, type MergedRecord, nameRecord } from './rows.ts'
 
 /** Finds why these two cannot be merged in this direction. A slip in typing leaves the name or the birthday alike. */
 async function findPairObstacle(ctx: Context, kept: MergedRecord, duplicate: MergedRecord): Promise<LocalizedText | undefined> {
@@ -49,8 +47,7 @@ async function findPairObstacle(ctx: Context, kept: MergedRecord, duplicate: Mer
       '两条记录不在同一县，不能合并。请撤销多余一条的“登记入册”。',
       'The records are in different counties. Void the registration of one instead.',
     )
-  if ((await findMerge(ctx, sql`kept_id = ${duplicate.id} and undone_at is null`)) !== undefined)
-    return say('另有记录已并入待合并的一条。', 'Another record was merged into the duplicate.')
+  if (await hasActiveMerge(ctx, duplicate.id)) return say('另有记录已并入待合并的一条。', 'Another record was merged into the duplicate.')
   if ((await seatsOf(ctx, [duplicate.home.id])).some(({ memberId }) => memberId === duplicate.id))
     return say('待合并的一条任有班子职务。', 'The duplicate holds a seat.')
   return undefined

@@ -4,6 +4,7 @@ import type { MemberMerge } from '#contract/directory/memberMerges'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, type PersonMerge, type RawBuilder, Scope, sql } from '#platform'
 import type { StatusValues } from '../currentStatus.ts'
+import { dayOfMoment } from '../rows.ts'
 
 /** What a merge takes from the duplicate. The rows are those of `members.change` and `members.affiliation`, as JSON. */
 export interface Replaced extends Pick<StatusValues, 'stage' | 'membership'> {
@@ -54,7 +55,9 @@ export const findMerge = (ctx: Context, condition: RawBuilder<unknown>): Promise
 export const lockMerge = (ctx: Context, id: string): Promise<StoredMerge | undefined> =>
   ctx.find(sql<StoredMerge>`${selectStoredMerge(sql`id = ${id}`)} for update`)
 
-const dayOfMoment = (column: string) => sql`(${sql.ref(column)} at time zone 'Asia/Shanghai')::date`
+/** Checks whether another record was merged into this one, and the merge has not been undone. */
+export const hasActiveMerge = async (ctx: Context, keptId: string): Promise<boolean> =>
+  (await findMerge(ctx, sql`kept_id = ${keptId} and undone_at is null`)) !== undefined
 
 const selectMerges = (condition: RawBuilder<unknown>) => sql<z.output<typeof MemberMerge>>`
   select g.id, g.kept_id, g.duplicate_id, m.name as duplicate_name, m.identity_masked as duplicate_identity_masked,

@@ -7,7 +7,6 @@ import {
   DomainError,
   domainError,
   listConsequences,
-  markConsequencesUndone,
   type Node,
   type Services,
   sql,
@@ -16,6 +15,7 @@ import {
 } from '#platform'
 import { withTreeScope } from '../branchScope.ts'
 import { saveStatus } from '../change.ts'
+import { queueConsequenceUndo } from '../corrections/apply.ts'
 import { restoreGroup, stayAt } from '../corrections/stays.ts'
 import { findMemberStatus } from '../currentStatus.ts'
 import { encryptPersonalNumbers } from '../personalNumbers.ts'
@@ -52,9 +52,7 @@ async function restoreRecord(
   if (status === undefined) throw new DomainError('NOT_FOUND')
   if (stage !== 'FORMER') await restoreGroup(ctx, stayAt(home, id))
   await saveStatus(ctx, home, id, { ...status, stage, membership })
-  const ids = (await listConsequences(ctx, id, merge.mergedAt, null)).map((consequence) => consequence.id)
-  await markConsequencesUndone(ctx, ids)
-  if (ids.length > 0) await addJob(ctx, 'members.undoConsequences', { memberId: id, ids })
+  await queueConsequenceUndo(ctx, id, await listConsequences(ctx, id, merge.mergedAt, null))
   const { since } = await ctx.get(sql<{ since: string }>`
     select min(on_day) as since from members.change where county = ${county} and member_id = ${id}`)
   // The record that stays may have to return to a roster on which it had taken the duplicate's place.
