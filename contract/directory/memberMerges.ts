@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { CorrectionPreview, Day, Id, idParams, line } from '../schemas.ts'
+import type { Words } from '../vocabulary.ts'
 import { correctors } from './memberChanges.ts'
 
 const access = { may: 'correct:member', within: 'organisationId', expect: correctors } as const
@@ -64,6 +65,12 @@ export const undoMemberMerge = operation({
   returns: MemberMerge,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'IDENTITY_NUMBER_TAKEN', 'AGREEMENT_NEEDED'],
 })
+
+/** What an undo does, for the form and for the approver. */
+export const undoMergeEffect: Words = {
+  zh: '被合并的记录恢复在册，合并时转入的考勤、党费、学时和办件退回；合并之后产生的不退回。其手机号须重新填写，账号须重新激活。',
+  en: 'The merged record is on its roster again, and gets back what the merge moved, but nothing entered since. It needs its mobile number and activation again.',
+}
 
 /** Audit log labels, by event name or operation id. */
 export const auditNames = {

@@ -1,7 +1,7 @@
 /** A record's merges with their undo, and the way to merge a duplicate (合并重复记录). */
 import { Button } from 'antd'
 import { type ReactElement, useState } from 'react'
-import { listMemberMerges, undoMemberMerge } from '#contract/directory/memberMerges'
+import { listMemberMerges, undoMemberMerge, undoMergeEffect } from '#contract/directory/memberMerges'
 import { listMembers } from '#contract/directory/members'
 import { addTranslations, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
@@ -114,7 +114,7 @@ function UndoForm({
       fields={[
         { title: t('memberMerge.undo'), fields: { reason: { type: 'text', label: t('memberMerge.reason'), longest: 150, wide: true } } },
       ]}
-      follows={[t('memberMerge.undoEffect')]}
+      follows={[t(undoMergeEffect)]}
       ready={draft.value.reason.trim() !== ''}
       action={undoing}
       onSend={(body) => undoing.run({ params, body })}

@@ -1,6 +1,6 @@
 /** Undoes a merge: registers the duplicate again as it was, and gives back the rows that the merge moved. */
 import { randomUUID } from 'node:crypto'
-import { undoMemberMerge } from '#contract/directory/memberMerges'
+import { undoMemberMerge, undoMergeEffect } from '#contract/directory/memberMerges'
 import {
   addJob,
   type Context,
@@ -23,13 +23,6 @@ import { assertIdentityNumberFree } from '../uniqueIdentity.ts'
 import { notifyKeptMember, requireMergeApproval } from './approval.ts'
 import { followMergeJob, lockRecords } from './merge.ts'
 import { findMerge, lockMerge, type MergedRecord, nameRecord, type StoredMerge } from './rows.ts'
-
-const effects = [
-  {
-    zh: '该条记录恢复在册，合并时转入的考勤、党费、学时和办件退回；合并之后产生的不退回。其手机号须重新填写，账号须重新激活。',
-    en: 'The record is on its roster again, and gets back what the merge moved, but nothing entered since. It needs its mobile number and activation again.',
-  },
-]
 
 /** The entries get new ids, because a locked year may have counted the old ones as voided. */
 async function restoreRecord(
@@ -99,7 +92,7 @@ export async function undoDuplicateMerge(
       zh: `撤销${from.zh}与${into.zh}的合并。理由：${reason}`,
       en: `Undo the merge of ${from.en} into ${into.en}. Reason: ${reason}`,
     },
-    effects,
+    effects: [undoMergeEffect],
   })
   await ctx.query(sql`
     update members.merge set undone_at = ${ctx.now}, undone_by_name = ${ctx.account.name} where county = ${merge.county} and id = ${mergeId}`)
