@@ -5,7 +5,6 @@ import * as recording from '#contract/party-life/record'
 import {
   type Context,
   DomainError,
-  insert,
   requireApproval,
   assertNoViolation,
   joinSentences,
@@ -20,6 +19,7 @@ import { formatAmendment } from './amendmentText.ts'
 import { storeVerdicts } from './confirm.ts'
 import { correctDay, previewDayCorrection } from './correctDay.ts'
 import { getDigestPurpose, assertNotAltered } from './digest.ts'
+import { insertAmendment } from './insertAmendment.ts'
 import type { MeetingScope } from './scope.ts'
 import { heldOn, type Roster, rosterRows, type StoredGathering, loadGathering } from './read.ts'
 import { evaluateResolutions } from './record.ts'
@@ -239,9 +239,7 @@ export async function amend(
     beside: effects,
     asked: { params: { organisationId: organisation.id, gatheringId: id, amendmentId }, body: input },
   })
-  const by = { accountId: ctx.account.id, byName: ctx.account.name }
-  const amendment = { county, id: amendmentId, gatheringId: id, ...by, field, old, new: input.new, reason: input.reason }
-  await ctx.query(insert('meetings.amendment', amendment))
+  await insertAmendment(ctx, gathering, { id: amendmentId, field, old, new: input.new, reason: input.reason })
   if (input.field !== 'heldOn') await writeAmendedValue(ctx, gathering, corrected, resolutions, input)
   ctx.happened('meetings.gathering.amended', organisation, id, {
     data: { field: input.field, of: input.of, ...(input.field === 'heldOn' && { formerDay: old }) },

@@ -3,8 +3,9 @@
  * names and numbers, and doing it again undoes it.
  */
 import { randomUUID } from 'node:crypto'
-import { type Context, insert, type MergeRule, type PersonMerge, type RawBuilder, recordConsequence, sql } from '#platform'
+import { type Context, type MergeRule, type PersonMerge, type RawBuilder, recordConsequence, sql } from '#platform'
 import { getDigestPurpose, isAltered } from './digest.ts'
+import { insertAmendment } from './insertAmendment.ts'
 import { confirmedStates, type StoredGathering } from './read.ts'
 
 type Row = Pick<StoredGathering, 'county' | 'id' | 'state' | 'organisationId'> & { path: string }
@@ -74,8 +75,7 @@ async function swapMembers(ctx: Context, gathering: Row, { keptId, duplicateId }
   const change = isUndo
     ? { field: `record:${duplicateId}`, old: 'MERGED', new: 'SEPARATE', reason: '撤销党员信息合并' }
     : { field: `record:${keptId}`, old: 'SEPARATE', new: 'MERGED', reason: '合并重复的党员信息' }
-  const by = { accountId: ctx.account.id, byName: ctx.account.name }
-  await ctx.query(insert('meetings.amendment', { county, id: randomUUID(), gatheringId: id, ...by, ...change }))
+  await insertAmendment(ctx, gathering, change)
   ctx.happened('meetings.gathering.amended', { county, id: organisationId, path }, id, {
     data: { field: 'record', of: null },
     ...(!wasAltered && { by: { ...ctx.caller, purpose: await getDigestPurpose(ctx, gathering) } }),

@@ -1,23 +1,13 @@
 /** Voids the record of a gathering that did not take place, or was entered twice. It stays readable as cancelled, and counts nowhere. */
-import { randomUUID } from 'node:crypto'
 import type { ReturnsOf } from '#contract/operation'
 import { segmentName } from '#contract/party-life/meetings'
 import * as recording from '#contract/party-life/record'
-import {
-  type Context,
-  domainError,
-  insert,
-  joinSentences,
-  type LocalizedText,
-  notifyAll,
-  requireApproval,
-  type Services,
-  sql,
-} from '#platform'
+import { type Context, domainError, joinSentences, type LocalizedText, notifyAll, requireApproval, type Services, sql } from '#platform'
 import { formatDayWithYear, isGatheringConfirmed } from '#rules'
 import { retractRecordRequests } from './contributors.ts'
 import { listDependentCases } from './dependentCases.ts'
 import { assertNotAltered } from './digest.ts'
+import { insertAmendment } from './insertAmendment.ts'
 import { loadGathering, type StoredGathering } from './read.ts'
 import { incrementRevision } from './revisions.ts'
 import type { MeetingScope } from './scope.ts'
@@ -113,10 +103,7 @@ export async function voidGathering(
       asked: { params: { organisationId: organisation.id, gatheringId: id }, body: { reason } },
     })
   }
-  const by = { accountId: ctx.account.id, byName: ctx.account.name }
-  await ctx.query(
-    insert('meetings.amendment', { county, id: randomUUID(), gatheringId: id, ...by, field: 'voided', old: state, new: '', reason }),
-  )
+  await insertAmendment(ctx, gathering, { field: 'voided', old: state, new: '', reason })
   // Without a day, queries by day skip it as they skip any cancelled gathering.
   await ctx.query(sql`
     update meetings.gathering set state = 'CANCELLED', held_on = null, cancel_reason = ${reason}, version = version + 1, ${incrementRevision}
