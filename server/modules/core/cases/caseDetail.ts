@@ -1,6 +1,6 @@
 /** Loads a case with its decrypted entries, its workflow history (`life`) and the office on each side. */
 import { findPlaces, type Office, officesFor, successorOf } from '#modules/directory/agencies'
-import { type Context, DomainError, type Node, type RawBuilder, type Services, sql } from '#platform'
+import { type Context, DomainError, type LocalizedText, type Node, type RawBuilder, type Services, sql } from '#platform'
 import {
   type Answers,
   type CompiledCondition,
@@ -52,6 +52,12 @@ export interface CaseDetail extends StoredCase {
 
 /** `ended` marks an organisation that was dissolved without a successor, or whose merger left the case with it. */
 type CaseOffice = Office & { ended?: boolean }
+
+/** Names a case by its procedure and the last four digits of its number: 发展党员（尾号1234）. */
+export const nameCase = ({ defined: { words }, number }: Pick<CaseDetail, 'defined' | 'number'>): LocalizedText => ({
+  zh: `${words.zh}（尾号${number.slice(-4)}）`,
+  en: `“${words.en}” (…${number.slice(-4)})`,
+})
 
 /** @throws Error if this procedure version was removed while cases still use it */
 export function getProcedureDefinition(code: string, version: number): Procedure<CompiledCondition> {

@@ -87,6 +87,7 @@ export {
   toCaseHistory,
   type EntryRow,
   findSelectedCase,
+  nameCase,
   readCaseUnrestricted,
   readCaseDetail,
   resolveOffices,

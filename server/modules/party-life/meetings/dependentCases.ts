@@ -1,5 +1,5 @@
 /** Finds the cases that rest on a gathering's record, such as an admission on its vote. */
-import { type CaseDetail, type EntryRow, readCaseUnrestricted } from '#modules/core/cases'
+import { type CaseDetail, type EntryRow, nameCase, readCaseUnrestricted } from '#modules/core/cases'
 import { findMergerSuccessor } from '#modules/directory/organisations'
 import { type Context, defineHook, type LocalizedText, type Services, sql } from '#platform'
 import { formerDays, type StoredGathering } from './read.ts'
@@ -36,14 +36,13 @@ function isFollowedBy(rows: readonly EntryRow[], n: number, steps: readonly stri
 }
 
 function findDependency(detail: CaseDetail, use: GatheringUse, gathering: CitedGathering): DependentCase | undefined {
-  const { rows, defined, number, closedOn } = detail
+  const { rows, closedOn } = detail
   const { cites = containsId, decidedBy, remedy } = use
   const isRepeated = (n: number) => rows.slice(n + 1).some(({ step }) => step === rows[n]?.step)
   const citing = [...rows.keys()].filter((n) => rows[n] !== undefined && cites(rows[n], gathering))
   const isDecided = typeof decidedBy === 'function' ? decidedBy(detail, gathering.id) : citing.some((n) => isFollowedBy(rows, n, decidedBy))
   if (!isDecided && (closedOn !== null || citing.every(isRepeated))) return undefined
-  const name = { zh: `${defined.words.zh}（尾号${number.slice(-4)}）`, en: `“${defined.words.en}” (…${number.slice(-4)})` }
-  return { name, remedy: isDecided ? remedy : undefined }
+  return { name: nameCase(detail), remedy: isDecided ? remedy : undefined }
 }
 
 /** Lists the open and the decided cases that cite the gathering. They belong to its organisation, its superior or its successor. */

@@ -13,7 +13,7 @@ import {
 } from '#platform'
 import { type Answers, correctionStep, getCaseState } from '#procedures'
 import { dayOf, formatDayWithYear } from '#rules'
-import { type CaseDetail, type EntryRow, readCaseDetail, readCaseUnrestricted, toCaseHistory } from '../caseDetail.ts'
+import { type CaseDetail, type EntryRow, nameCase, readCaseDetail, readCaseUnrestricted, toCaseHistory } from '../caseDetail.ts'
 import { insertEntriesSql, updateCaseSql } from '../storage/caseRows.ts'
 import { unpackCase } from '../storage/packed.ts'
 import { applyAutomaticStep, emitCaseMoved } from './applyStep.ts'
@@ -108,12 +108,12 @@ export async function findSourceCase(
       ? { obstacle: declared.remedy, effect: declared.remedy, correct: async () => {} }
       : planVoidingWithEntry(ctx, services, detail, source)
   }
-  const { defined, number, county, id, rows } = detail
+  const { defined, county, id, rows } = detail
   const at = rows.findLastIndex(({ step }) => ('reopens' in declared ? declared.reopens.includes(step) : step !== correctionStep))
   const voidedState = 'voidedState' in declared ? declared.voidedState : (rows[at - 1]?.state ?? '')
   const [state, correctedEntryId] = [on === undefined ? voidedState : getCaseState(detail.life), rows[at]?.id ?? '']
-  const [name, now, day] = [defined.words, defined.states[state]?.words, formatDayWithYear(on ?? entry.on)]
-  const [zh, en] = [`${name.zh}（尾号${number.slice(-4)}）`, `The case “${name.en}” (…${number.slice(-4)})`]
+  const [name, now, day] = [nameCase(detail), defined.states[state]?.words, formatDayWithYear(on ?? entry.on)]
+  const [zh, en] = [name.zh, `The case ${name.en}`]
   const answers = on !== undefined && declared.dayField !== undefined ? { [declared.dayField]: on } : {}
   const labelOf = (reason: string): LocalizedText =>
     on === undefined
