@@ -2,15 +2,18 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getCase, getMyCase, openCase } from '#contract/core/cases'
+import { listMemberChanges } from '#contract/directory/memberChanges'
 import { listMemberMerges, mergeMembers, previewMemberMerge, undoMemberMerge } from '#contract/directory/memberMerges'
-import { getMember, putMember } from '#contract/directory/members'
+import { getMember, listMembers, putMember } from '#contract/directory/members'
 import { decideEnrolments, enrolMembers } from '#contract/education/classes'
 import { putAttendance } from '#contract/party-life/attendance'
-import { getGathering, listMyGatherings, notifyGathering, putGathering } from '#contract/party-life/meetings'
+import { getGathering, listMyGatherings, notifyGathering, putGathering, startGathering } from '#contract/party-life/meetings'
 import { confirmGathering, putRecord } from '#contract/party-life/record'
 import { getReview, openRatings, putReview } from '#contract/party-life/reviews'
 import { putStudyPlan } from '#contract/party-life/study'
 import { listAgreements } from '#contract/portal/agreements'
+import { grantPost } from '#contract/portal/posts'
+import { listMyTasks } from '#contract/portal/tasks'
 import { listBranchAccounts } from '#modules/membership/dues'
 import { insert, setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
@@ -32,7 +35,7 @@ let department: Person
 let branchCount = 0
 
 beforeAll(async () => {
-  const branches = Array.from({ length: 20 }, (_, n) => ({
+  const branches = Array.from({ length: 24 }, (_, n) => ({
     name: `第${n}支部`,
     kind: 'BRANCH' as const,
     above: '甲镇党委',
@@ -354,4 +357,79 @@ test('the preview warns of imported dues and hours that the record that stays wo
   await upload('studyHours', ['年度', '学时'], ['2026', '4'], ['2026', '30'])
   expect(await pair.preview(keptId, duplicateId)).toMatch(/另一条的更多.*“党费交至”月份更晚/)
   expect(await pair.preview(duplicateId, keptId)).not.toContain('另一条的')
+})
+
+test.each([
+  { chair: 'duplicateId', present: 'keptId' },
+  { chair: 'keptId', present: 'duplicateId' },
+] as const)(
+  'the record that stays chairs and attends an open meeting if $chair chaired and $present attended',
+  async ({ chair, present }) => {
+    const pair = await createPair()
+    const { secretary, branch, keptId } = pair
+    const [params, at] = [{ organisationId: branch.id, gatheringId: randomUUID() }, '2027-03-10T09:00:00+08:00']
+    await secretary.call(putGathering, {
+      params,
+      body: {
+        title: '党课',
+        segments: [{ id: randomUUID(), kind: 'PARTY_LECTURE' }],
+        mode: 'ONSITE',
+        hostId: pair[chair],
+        plannedStart: at,
+      },
+    })
+    await secretary.call(startGathering, { params, body: { at } })
+    await secretary.call(putAttendance, { params, body: { rows: [{ memberId: pair[present], state: 'PRESENT_ONSITE', deviceAt: at }] } })
+    async function read() {
+      const { hostId, roster } = await secretary.call(getGathering, { params })
+      return { hostId, roll: Object.fromEntries(roster.map(({ memberId, state, expected }) => [memberId, { state, expected }])) }
+    }
+    const before = await read()
+    await pair.merge()
+    expect(await read()).toEqual({ hostId: keptId, roll: { [keptId]: { state: 'PRESENT_ONSITE', expected: true } } })
+    await pair.undo()
+    expect(await read()).toEqual(before)
+  },
+)
+
+test('an undo offers back the posts that the merge ended', async () => {
+  const pair = await createPair()
+  const recorder = await testApp.signIn('RECORDER', pair.branch, { memberId: pair.duplicateId })
+  const security = await testApp.signIn('SECURITY_ADMIN', '省委')
+  const listOffers = async () => (await security.call(listMyTasks)).items.filter(({ kind }) => kind === 'identity.regrant')
+  await pair.merge()
+  expect(await listOffers()).toEqual([])
+  await pair.undo()
+  expect(await listOffers()).toHaveLength(1)
+  const params = { organisationId: pair.branch.id, postId: randomUUID() }
+  await withApproval(await testApp.signIn('ORG_DEPARTMENT', '省委'), () =>
+    security.call(grantPost, { params, body: { holderOf: recorder.postId, role: 'RECORDER', from: '2027-03-10', until: null } }),
+  )
+  expect(await listOffers()).toEqual([])
+})
+
+test('the member list has former members, but no merged or voided record, whose history stays readable', async () => {
+  const pair = await createPair()
+  const { secretary, branch, keptId, duplicateId } = pair
+  const params = { organisationId: branch.id }
+  const [voidedId, deadId] = [await register(pair), await register(pair)]
+  const enteredAsFormerId = await register(pair, { stage: 'FORMER', membership: 'TERMINATED', branchSince: null })
+  await recordStatusChange(pair, { memberId: deadId, name: '普发兴' }, 'DIED', { on: '2027-02-01' })
+  await correctChange(pair, voidedId, 'REGISTERED')
+  await pair.merge()
+  async function list(query: { stage?: 'FORMER'; q?: string }) {
+    const { items, total } = await secretary.call(listMembers, { params, query })
+    return { ids: new Set(items.map(({ id }) => id)), total }
+  }
+  const formerIds = [deadId, enteredAsFormerId]
+  expect(await list({ stage: 'FORMER' })).toEqual({ ids: new Set(formerIds), total: 2 })
+  expect(await list({ q: 'pfx' })).toEqual({ ids: new Set([keptId, ...formerIds]), total: 3 })
+  expect(await list({})).toEqual({ ids: new Set([keptId, ...formerIds]), total: 1 })
+  const { items: changes } = await secretary.call(listMemberChanges, { params, query: {} })
+  expect(changes.filter(({ voided }) => voided !== null)).toMatchObject([{ memberId: voidedId }, { memberId: duplicateId }])
+  expect(await secretary.call(getMember, { params: { ...params, memberId: duplicateId } })).toMatchObject({ stage: 'FORMER' })
+
+  await pair.undo()
+  await recordStatusChange(pair, { memberId: duplicateId, name: '普发兴' }, 'DIED', { on: '2027-02-01' })
+  expect((await list({ stage: 'FORMER' })).ids).toEqual(new Set([...formerIds, duplicateId]))
 })

@@ -24,14 +24,13 @@ import { withTreeScope } from '../branchScope.ts'
 import { saveStatus } from '../change.ts'
 import { applyCorrection } from '../corrections/apply.ts'
 import { describeOtherEffects } from '../corrections/effects.ts'
-import { type Plan, planCorrection } from '../corrections/plan.ts'
+import { type Plan, planCorrection, say } from '../corrections/plan.ts'
 import { assertVoidAllowed, lockMember } from '../corrections/request.ts'
 import { findMemberStatus } from '../currentStatus.ts'
 import { loadMemberAccounts } from '../membership.ts'
+import { withEndedOfficesRecorded } from '../offices.ts'
 import { notifyKeptMember, requireMergeApproval } from './approval.ts'
-import { findMerge, getRecord, type MergedRecord, nameRecord } from './rows.ts'
-
-const say = (zh: string, en: string): LocalizedText => ({ zh, en })
+import { findMerge, getRecord, hasActiveMerge, lockMerge, type MergedRecord, nameRecord } from './rows.ts'
 
 /** Finds why these two cannot be merged in this direction. A slip in typing leaves the name or the birthday alike. */
 async function findPairObstacle(ctx: Context, kept: MergedRecord, duplicate: MergedRecord): Promise<LocalizedText | undefined> {
@@ -48,8 +47,7 @@ async function findPairObstacle(ctx: Context, kept: MergedRecord, duplicate: Mer
       '两条记录不在同一县，不能合并。请撤销多余一条的“登记入册”。',
       'The records are in different counties. Void the registration of one instead.',
     )
-  if ((await findMerge(ctx, sql`kept_id = ${duplicate.id} and undone_at is null`)) !== undefined)
-    return say('另有记录已并入待合并的一条。', 'Another record was merged into the duplicate.')
+  if (await hasActiveMerge(ctx, duplicate.id)) return say('另有记录已并入待合并的一条。', 'Another record was merged into the duplicate.')
   if ((await seatsOf(ctx, [duplicate.home.id])).some(({ memberId }) => memberId === duplicate.id))
     return say('待合并的一条任有班子职务。', 'The duplicate holds a seat.')
   return undefined
@@ -163,8 +161,10 @@ export async function applyDuplicateMerge(
   await withTreeScope(ctx, async (treeCtx) => {
     await insertMerge(treeCtx, merge)
     await applyMerge(treeCtx, merge, 'request')
+    await withEndedOfficesRecorded(treeCtx, merge.duplicateId, voiding.home.path, () =>
+      applyCorrection(treeCtx, services, voiding, { correctionId: merge.id, reason: `重复登记，已合并：${reason}` }),
+    )
   })
-  await applyCorrection(ctx, services, voiding, { correctionId: merge.id, reason: `重复登记，已合并：${reason}` })
   await addJob(ctx, followMergeJob.name, { id: merge.id })
 }
 
@@ -172,6 +172,22 @@ export async function applyDuplicateMerge(
 async function markEdited(ctx: Context, { county, id, home }: MergedRecord): Promise<void> {
   const status = await findMemberStatus(ctx, county, id)
   if (status !== undefined) await saveStatus(ctx, home, id, status)
+}
+
+/**
+ * Locks both records in the order of their ids, and returns them as they are then. It checks the scope first, so that a caller cannot
+ * lock a record outside it.
+ * @throws DomainError NOT_FOUND
+ */
+export async function lockRecords(
+  ctx: Context,
+  node: Node,
+  { keptId, duplicateId }: Pick<PersonMerge, 'keptId' | 'duplicateId'>,
+): Promise<[kept: MergedRecord, duplicate: MergedRecord]> {
+  const ids = [keptId, duplicateId].toSorted()
+  for (const id of ids) await getRecord(ctx, node, id)
+  for (const id of ids) await lockMember(ctx, id)
+  return [await getRecord(ctx, node, keptId), await getRecord(ctx, node, duplicateId)]
 }
 
 /**
@@ -186,8 +202,7 @@ export async function mergeDuplicate(
   body: BodyOf<typeof mergeMembers>,
 ): Promise<void> {
   const { duplicateId, reason } = body
-  for (const memberId of [keptId, duplicateId].toSorted()) await lockMember(ctx, memberId)
-  const [kept, duplicate] = [await getRecord(ctx, node, keptId), await getRecord(ctx, node, duplicateId)]
+  const [kept, duplicate] = await lockRecords(ctx, node, { keptId, duplicateId })
   const done = await findMerge(ctx, sql`id = ${id}`)
   if (done?.keptId === keptId && done.duplicateId === duplicateId) return
   if (done !== undefined) throw new DomainError('ID_TAKEN')
@@ -218,7 +233,7 @@ export async function mergeDuplicate(
 export const followMergeJob: Job = {
   name: 'members.followMerge',
   async work(ctx, { id }) {
-    const merge = await findMerge(ctx, sql`id = ${id}`)
+    const merge = await lockMerge(ctx, String(id))
     if (merge === undefined) return
     await (merge.undoneAt === null ? applyMerge : undoMerge)(ctx, merge, 'job')
     const records = await ctx.query(sql<{ county: string; nodeId: string; path: string; subjectId: string }>`

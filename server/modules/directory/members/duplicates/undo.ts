@@ -1,13 +1,12 @@
 /** Undoes a merge: registers the duplicate again as it was, and gives back the rows that the merge moved. */
 import { randomUUID } from 'node:crypto'
-import { undoMemberMerge } from '#contract/directory/memberMerges'
+import { undoMemberMerge, undoMergeEffect } from '#contract/directory/memberMerges'
 import {
   addJob,
   type Context,
   DomainError,
   domainError,
   listConsequences,
-  markConsequencesUndone,
   type Node,
   type Services,
   sql,
@@ -16,21 +15,14 @@ import {
 } from '#platform'
 import { withTreeScope } from '../branchScope.ts'
 import { saveStatus } from '../change.ts'
-import { lockMember } from '../corrections/request.ts'
+import { queueConsequenceUndo } from '../corrections/apply.ts'
 import { restoreGroup, stayAt } from '../corrections/stays.ts'
 import { findMemberStatus } from '../currentStatus.ts'
 import { encryptPersonalNumbers } from '../personalNumbers.ts'
 import { assertIdentityNumberFree } from '../uniqueIdentity.ts'
 import { notifyKeptMember, requireMergeApproval } from './approval.ts'
-import { followMergeJob } from './merge.ts'
-import { findMerge, getRecord, type MergedRecord, nameRecord, type StoredMerge } from './rows.ts'
-
-const effects = [
-  {
-    zh: '该条记录恢复在册，合并时转入的考勤、党费、学时和办件退回；合并之后产生的不退回。其手机号须重新填写，账号须重新激活。',
-    en: 'The record is on its roster again, and gets back what the merge moved, but nothing entered since. It needs its mobile number and activation again.',
-  },
-]
+import { followMergeJob, lockRecords } from './merge.ts'
+import { findMerge, lockMerge, type MergedRecord, nameRecord, type StoredMerge } from './rows.ts'
 
 /** The entries get new ids, because a locked year may have counted the old ones as voided. */
 async function restoreRecord(
@@ -53,9 +45,7 @@ async function restoreRecord(
   if (status === undefined) throw new DomainError('NOT_FOUND')
   if (stage !== 'FORMER') await restoreGroup(ctx, stayAt(home, id))
   await saveStatus(ctx, home, id, { ...status, stage, membership })
-  const ids = (await listConsequences(ctx, id, merge.mergedAt, null)).map((consequence) => consequence.id)
-  await markConsequencesUndone(ctx, ids)
-  if (ids.length > 0) await addJob(ctx, 'members.undoConsequences', { memberId: id, ids })
+  await queueConsequenceUndo(ctx, id, await listConsequences(ctx, id, merge.mergedAt, null))
   const { since } = await ctx.get(sql<{ since: string }>`
     select min(on_day) as since from members.change where county = ${county} and member_id = ${id}`)
   // The record that stays may have to return to a roster on which it had taken the duplicate's place.
@@ -73,10 +63,11 @@ export async function undoDuplicateMerge(
   { memberId, mergeId }: Record<'memberId' | 'mergeId', string>,
   reason: string,
 ): Promise<void> {
-  const merge = await findMerge(ctx, sql`id = ${mergeId} and ${memberId} in (kept_id, duplicate_id)`)
+  const pair = await findMerge(ctx, sql`id = ${mergeId} and ${memberId} in (kept_id, duplicate_id)`)
+  if (pair === undefined) throw new DomainError('NOT_FOUND')
+  const [kept, duplicate] = await lockRecords(ctx, node, pair)
+  const merge = await lockMerge(ctx, mergeId)
   if (merge === undefined) throw new DomainError('NOT_FOUND')
-  for (const id of [merge.keptId, merge.duplicateId].toSorted()) await lockMember(ctx, id)
-  const [kept, duplicate] = [await getRecord(ctx, node, merge.keptId), await getRecord(ctx, node, merge.duplicateId)]
   if (merge.undoneAt !== null) return
   if ((await findMerge(ctx, sql`kept_id = ${kept.id} and undone_at is null and merged_at > ${merge.mergedAt}`)) !== undefined)
     throw domainError(
@@ -101,7 +92,7 @@ export async function undoDuplicateMerge(
       zh: `撤销${from.zh}与${into.zh}的合并。理由：${reason}`,
       en: `Undo the merge of ${from.en} into ${into.en}. Reason: ${reason}`,
     },
-    effects,
+    effects: [undoMergeEffect],
   })
   await ctx.query(sql`
     update members.merge set undone_at = ${ctx.now}, undone_by_name = ${ctx.account.name} where county = ${merge.county} and id = ${mergeId}`)
