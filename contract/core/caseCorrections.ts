@@ -25,5 +25,5 @@ export const voidStep = operation({
   /** The applicant can read the reason. */
   body: z.strictObject({ reason: line(200) }),
   returns: Case,
-  fails: ['NOT_FOUND', 'WRONG_STATE', 'SAME_PERSON'],
+  fails: ['NOT_FOUND', 'WRONG_STATE', 'SAME_PERSON', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })

@@ -221,7 +221,7 @@ export const cadreAppointment = procedure({
     },
     reason: { reason: { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } },
   },
-  voiding: { except: ['publish', 'object', 'clear', 'uphold', 'takeOffice', 'dismiss', 'withdraw'], remedy: remedies.personnelFile },
+  voiding: { except: ['publish', 'object', 'clear', 'uphold', 'withdraw'], remedy: remedies.personnelFile },
   opens: { by: 'office', form: 'motion', state: 'MOTION', words: say('动议', 'Motion') },
   states: {
     MOTION: { words: say('待民主推荐', 'Awaiting recommendation'), within: 'CADRE-TIMES.decide' },

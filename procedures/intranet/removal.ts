@@ -1,6 +1,5 @@
 /** Removal from office without a new position (免职). Validation and personnel file updates are in server/modules/intranet/appointments. */
 import { procedure, say } from '../engine/procedure.ts'
-import { remedies } from '../remedies.ts'
 import { decisionForm } from './appointment.ts'
 
 export const cadreRemoval = procedure({
@@ -45,7 +44,7 @@ export const cadreRemoval = procedure({
     },
     reason: { reason: { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } },
   },
-  voiding: { except: ['remove'], remedy: remedies.personnelFile },
+  voiding: 'all',
   opens: { by: 'office', form: 'motion', state: 'PROPOSED', words: say('动议', 'Motion') },
   states: {
     PROPOSED: { words: say('待讨论决定', 'Awaiting decision'), within: 'CADRE-TIMES.decide' },

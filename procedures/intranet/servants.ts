@@ -5,7 +5,6 @@
 import { quarters } from '#contract/intranet/personnel'
 import { grades } from '#rules/grades'
 import { type Field, procedure, say } from '../engine/procedure.ts'
-import { remedies } from '../remedies.ts'
 
 const sides = { office: { may: 'keep:personnel' }, head: { may: 'decide:personnel' } } as const
 const person = {
@@ -74,7 +73,7 @@ const procedureDefaults = {
   sides,
   apart: 'apart',
   once: 'at a time',
-  voiding: { except: ['approve'], remedy: remedies.personnelFile },
+  voiding: 'all',
   opens: { by: 'office', form: 'ask', state: 'ASKED' },
   steps,
   whole: [],

@@ -3,7 +3,6 @@
  * updates are in server/modules/intranet/appointments.
  */
 import { procedure, say } from '../engine/procedure.ts'
-import { remedies } from '../remedies.ts'
 
 export const cadreTravel = procedure({
   code: 'cadre-travel',
@@ -67,7 +66,7 @@ export const cadreTravel = procedure({
     },
     reason: { reason: { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } },
   },
-  voiding: { except: ['handBack'], remedy: remedies.personnelFile },
+  voiding: 'all',
   opens: { by: 'office', form: 'ask', state: 'ASKED' },
   states: {
     ASKED: { words: say('待审批', 'Awaiting approval'), within: 'CADRE-TRAVEL.decide' },

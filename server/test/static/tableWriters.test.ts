@@ -63,6 +63,7 @@ const recordWriters: Writers = {
     'intranet/cadres/file.ts': 'stores the decisions that procedures have checked',
     'intranet/cadres/write.ts': 'manual edits, checked by findNewSanctionBar',
     'intranet/cadres/imports/people.ts': 'imports, checked by findNewSanctionBar',
+    'intranet/cadres/decisions/record.ts': 'restores the facts of a voided decision',
     'intranet/cadres/archive/ages.ts': 'a head’s ruling on one date',
   },
   'cases.entry': {

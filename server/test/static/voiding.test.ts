@@ -17,9 +17,6 @@ const listVoidableSteps = (defined: Procedure<unknown>) =>
 /** The procedures whose hook `moved` acts only on steps that cannot be voided, with those steps. */
 const stepsWithEffects: Readonly<Record<string, readonly string[]>> = {
   'dues-relief': ['approve'],
-  'cadre-appointment': ['withdraw', 'uphold', 'takeOffice', 'dismiss'],
-  'cadre-removal': ['remove'],
-  'cadre-travel': ['handBack'],
 }
 
 test('every procedure declares which steps can be voided, or what to do instead', () => {
@@ -34,8 +31,7 @@ test('a procedure with a hook that runs after its steps can take that back, or k
   )
   const uncovered = definitions.filter((defined) => {
     const { moved, stepsVoided } = hooks.get(kindOf(defined.code)) ?? {}
-    // A civil servant's case writes to the file when it is approved.
-    const effects = defined.page === '/console/decisions' ? ['approve'] : stepsWithEffects[defined.code]
+    const effects = stepsWithEffects[defined.code]
     return moved && !stepsVoided && listVoidableSteps(defined).some(([name]) => effects?.includes(name) ?? true)
   })
   expect(uncovered.map(({ code }) => code)).toEqual([])

@@ -3,27 +3,19 @@ import {
   listConflictedAccounts,
   addFact,
   assertNotAdmonished,
+  decisionVoidingHooks,
   endFact,
   listCadreFacts,
   getFile,
   includesOwnOrKinFile,
   isUnitOnly,
   readCadreFileAudited,
+  recordDecision,
 } from '#modules/intranet/cadres'
 import { type StepHooks, loadListedAnswers, newerCaseObstacle, type CaseDetail } from '#modules/core/cases'
 import { holds } from '#contract/roles'
 import { withdrawNotice } from '#modules/core/exchange'
-import {
-  domainError,
-  type Context,
-  DomainError,
-  hashOf,
-  uuidFromHash,
-  type Node,
-  type LocalizedText,
-  type Services,
-  validationError,
-} from '#platform'
+import { domainError, type Context, DomainError, type Node, type LocalizedText, type Services, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { addDays, dayOf } from '#rules'
 import { evaluateAppointmentVote, checkMoves, type Move, officeProbationEnd, recommendedUntil, type Votes } from '#rules/appointment'
@@ -32,6 +24,7 @@ import { listCompanionMoves, markItemDone } from './batchItems.ts'
 import { lockPositions, listOpenAppointments } from './establishment.ts'
 import { noticePeriodAnswers, publishNotice } from './notice.ts'
 import { selectedId, getCaseOffice } from './choices.ts'
+import { moveVoiding, officeFactId } from './voiding.ts'
 
 export const joinMessages = (messages: readonly LocalizedText[]): LocalizedText => ({
   zh: messages.map(({ zh }) => zh).join('；'),
@@ -260,8 +253,6 @@ const stepHandlers: Readonly<Record<string, StepHandler>> = {
   },
 }
 
-const officeFactId = ({ id }: CaseDetail): string => uuidFromHash(hashOf([id, 'office']))
-
 async function recordNewOffice(ctx: Context, office: Node, detail: CaseDetail): Promise<void> {
   const { answers } = detail.life
   const [cadreId, since] = [selectedId(answers, 'candidate'), textOf(answers['since'])]
@@ -282,13 +273,33 @@ async function recordNewOffice(ctx: Context, office: Node, detail: CaseDetail): 
   await markItemDone(ctx, office, detail.id)
 }
 
-/** Builds the hooks that appointments and removals share: the exclusion of relatives, the access log, and the handler of each step. */
+async function endTrialOffice(ctx: Context, office: Node, detail: CaseDetail): Promise<void> {
+  const today = dayOf(ctx.now)
+  const offices = await listCadreFacts(ctx, office, ['OFFICE'], [selectedId(detail.life.answers, 'candidate')])
+  if (offices.filter(isActiveOn(today)).some(({ id }) => id === officeFactId(detail)))
+    await endFact(ctx, office, officeFactId(detail), addDays(today, -1))
+}
+
+/** Writes a step into the candidate's file, so that it can be voided. */
+export async function writeToFile(
+  ctx: Context,
+  detail: CaseDetail,
+  entryId: string,
+  write: (ctx: Context, office: Node, detail: CaseDetail) => Promise<void>,
+): Promise<void> {
+  const [office, cadreIds] = [await getCaseOffice(ctx, detail), [selectedId(detail.life.answers, 'candidate')]]
+  await recordDecision(ctx, office, { caseId: detail.id, entryId, cadreIds }, () => write(ctx, office, detail))
+}
+
+/** Builds the hooks that appointments and removals share: the exclusion of relatives, the access log, voiding, and the handler of each step. */
 export const personnelCaseHooks = (handlers: Readonly<Record<string, StepHandler>>): Partial<StepHooks> => ({
+  ...decisionVoidingHooks(moveVoiding),
   isApart: (ctx, { county, life }) => includesOwnOrKinFile(ctx, county, [selectedId(life.answers, 'candidate')]),
   async brings(ctx, detail, step, input, services) {
     if (detail.defined.steps[step]?.by === 'machine') return {}
     const [office, cadreId] = [await getCaseOffice(ctx, detail), selectedId(detail.life.answers, 'candidate')]
-    await getFile(ctx, office, cadreId)
+    // The file is locked before the positions, as in an edit by hand.
+    await getFile(ctx, office, cadreId, moveVoiding.steps.includes(step))
     return {
       ...(await handlers[step]?.(ctx, office, detail, input, services)),
       apart: await listConflictedAccounts(ctx, office, [cadreId]),
@@ -336,14 +347,9 @@ export const appointmentHooks: Partial<StepHooks> = {
     return (await hasOpenAppointment(ctx, services, office, detail.life.answers)) ? newerCaseObstacle : undefined
   },
   async moved(ctx, services, detail, added) {
-    const step = added[0]?.step ?? ''
+    const { step = '', id: entryId = '' } = added[0] ?? {}
     if (['lapse', 'withdraw', 'uphold'].includes(step)) await withdrawNotice(ctx, services, detail.id)
-    if (step === 'takeOffice') await recordNewOffice(ctx, await getCaseOffice(ctx, detail), detail)
-    if (step !== 'dismiss') return
-    const [office, today] = [await getCaseOffice(ctx, detail), dayOf(ctx.now)]
-    const currentOffices = (await listCadreFacts(ctx, office, ['OFFICE'], [selectedId(detail.life.answers, 'candidate')])).filter(
-      isActiveOn(today),
-    )
-    if (currentOffices.some(({ id }) => id === officeFactId(detail))) await endFact(ctx, office, officeFactId(detail), addDays(today, -1))
+    if (step === 'takeOffice') await writeToFile(ctx, detail, entryId, recordNewOffice)
+    if (step === 'dismiss') await writeToFile(ctx, detail, entryId, endTrialOffice)
   },
 }

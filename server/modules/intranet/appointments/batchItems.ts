@@ -20,3 +20,22 @@ export const listCompanionMoves = (ctx: Context, { county }: Node, caseId: strin
 /** Notes that a case has changed the person's file. Does nothing for a case outside a batch. */
 export const markItemDone = (ctx: Context, { county }: Node, caseId: string): Promise<unknown> =>
   ctx.query(sql`update appointments.batch_item set stage = 'DONE' where county = ${county} and case_id = ${caseId}`)
+
+/** Notes that the change to the person's file was voided. Does nothing for a case outside a batch. */
+export const markItemPlanned = (ctx: Context, { county }: Node, caseId: string): Promise<unknown> =>
+  ctx.query(sql`update appointments.batch_item set stage = 'PLANNED' where county = ${county} and case_id = ${caseId}`)
+
+/** Lists the ids of the other cases of a batch that have appointed a person to one of these positions. */
+export async function listDoneCompanions(
+  ctx: Context,
+  { county }: Node,
+  caseId: string,
+  positionIds: readonly string[],
+): Promise<string[]> {
+  const items = await ctx.query(sql<{ caseId: string }>`
+    select other.case_id from appointments.batch_item own join appointments.batch_item other using (county, batch_id)
+    where own.county = ${county} and own.case_id = ${caseId} and other.case_id <> own.case_id and other.stage = 'DONE'
+      and other.position_id = any(${positionIds}::uuid[])
+    order by other.seq`)
+  return items.map((item) => item.caseId)
+}

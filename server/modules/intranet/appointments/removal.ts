@@ -1,13 +1,13 @@
 /** Step hooks of the removal procedure (免职). */
-import type { StepHooks } from '#modules/core/cases'
+import type { CaseDetail, StepHooks } from '#modules/core/cases'
 import { endFact, type Fact, listConflictedAccounts, readCadreFileAudited } from '#modules/intranet/cadres'
-import { domainError, DomainError, type LocalizedText, validationError } from '#platform'
+import { type Context, domainError, DomainError, type LocalizedText, type Node, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { addDays } from '#rules'
 import { checkMoves } from '#rules/appointment'
-import { countVotes, joinMessages, personnelCaseHooks } from './appointment.ts'
+import { countVotes, joinMessages, personnelCaseHooks, writeToFile } from './appointment.ts'
 import { markItemDone } from './batchItems.ts'
-import { getCaseOffice, selectedId } from './choices.ts'
+import { selectedId } from './choices.ts'
 import { lockPositions } from './establishment.ts'
 import { loadStaffing, type Staffing, textOf } from './staffing.ts'
 
@@ -28,6 +28,12 @@ export const findOfficesChange = (staffing: Staffing, motion: Answers): Localize
 function assertOfficesUnchanged(staffing: Staffing, motion: Answers): void {
   const change = findOfficesChange(staffing, motion)
   if (change !== undefined) throw domainError('WRONG_STATE', change.zh, change.en)
+}
+
+async function endOffices(ctx: Context, office: Node, detail: CaseDetail): Promise<void> {
+  const staffing = await loadStaffing(ctx, office)
+  for (const { id } of officesToEnd(staffing, detail.life.answers)) await endFact(ctx, office, id, addDays(staffing.when.on, -1))
+  await markItemDone(ctx, office, detail.id)
 }
 
 export const removalHooks: Partial<StepHooks> = {
@@ -70,10 +76,6 @@ export const removalHooks: Partial<StepHooks> = {
     }
   },
   async moved(ctx, _services, detail, added) {
-    if (added[0]?.step !== 'remove') return
-    const office = await getCaseOffice(ctx, detail)
-    const staffing = await loadStaffing(ctx, office)
-    for (const { id } of officesToEnd(staffing, detail.life.answers)) await endFact(ctx, office, id, addDays(staffing.when.on, -1))
-    await markItemDone(ctx, office, detail.id)
+    if (added[0]?.step === 'remove') await writeToFile(ctx, detail, added[0].id, endOffices)
   },
 }

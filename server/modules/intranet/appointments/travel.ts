@@ -11,6 +11,8 @@ import {
   getFile,
   includesOwnOrKinFile,
   readCadreFileAudited,
+  decisionVoidingHooks,
+  recordDecision,
 } from '#modules/intranet/cadres'
 import type { StepHooks } from '#modules/core/cases'
 import type * as contract from '#contract/intranet/appointments'
@@ -76,6 +78,7 @@ const loadObstacle = async (ctx: Context, office: Node, answers: Answers) =>
   findTravelObstacle(await listCadreFacts(ctx, office, ['CERTIFICATE', 'REGISTRATION'], [textOf(answers['cadreId'])]), answers)
 
 export const travelHooks: Partial<StepHooks> = {
+  ...decisionVoidingHooks({ steps: ['handBack'] }),
   async opens(ctx, services, { organisation: office, on }, input) {
     const document = office && (await findDocument(ctx, office, input))
     if (!office || !document) throw new DomainError('NOT_FOUND')
@@ -113,9 +116,12 @@ export const travelHooks: Partial<StepHooks> = {
   },
   async moved(ctx, _services, detail, added) {
     const { cadreId, went, leavesOn, backOn, where, why } = detail.life.answers
-    if (added[0]?.step !== 'handBack' || went !== true) return
+    if (added[0]?.step !== 'handBack') return
     const reason = detail.defined.forms['ask']?.['why']?.options?.[textOf(why)]?.zh
     const journey = { from: textOf(leavesOn), until: textOf(backOn), answers: { to: where, reason } }
-    await addCheckedFacts(ctx, await getCaseOffice(ctx, detail), [{ cadreId: textOf(cadreId), kind: 'TRAVEL', ...journey }])
+    const office = await getCaseOffice(ctx, detail)
+    await recordDecision(ctx, office, { caseId: detail.id, entryId: added[0].id, cadreIds: [textOf(cadreId)] }, () =>
+      addCheckedFacts(ctx, office, went === true ? [{ cadreId: textOf(cadreId), kind: 'TRAVEL', ...journey }] : []),
+    )
   },
 }

@@ -1,8 +1,9 @@
 /** Approval requests reveal the contents of a file, so reading one is logged as file access. The outcome links to the file. */
 import { commitImport, undoImport } from '#contract/administration/imports'
+import { voidStep } from '#contract/core/caseCorrections'
 import * as contract from '#contract/intranet/cadres'
 import { importLrmx, openFromRoster } from '#contract/intranet/dossier'
-import { type FactKind, partOf } from '#contract/intranet/personnel'
+import { type FactKind, type Part, partOf } from '#contract/intranet/personnel'
 import { type AuditedApprovalHooks, auditedApprovalsHook } from '#modules/portal/identity'
 import { findNode } from '#modules/directory/organisations'
 import { hashOf, type HookImplementation, uuidFromHash, listApproved, sql, type TaskSource } from '#platform'
@@ -32,17 +33,23 @@ const fileApprovalHooks: AuditedApprovalHooks = {
 /** Links to the import page, using the approval request's id as the new file's id. */
 const importPageUrl = ({ id }: { id: string }) => `${page}&lrmx=${id}`
 
-const bulkImportHooks: AuditedApprovalHooks = {
-  async read(ctx, _services, { id: requestId, county, nodeId }) {
+/** Logs the first read of a request about several files. */
+const logListRead =
+  (sections: readonly Part[]): AuditedApprovalHooks['read'] =>
+  async (ctx, _services, { id: requestId, county, nodeId }) => {
     const id = uuidFromHash(hashOf([requestId, ctx.account.id]))
     const office = await findNode(ctx, nodeId)
     const isRead = (await ctx.find(sql`select from cadres.look where county = ${county} and id = ${id}`)) !== undefined
-    if (office !== undefined && !isRead)
-      await logCadreListAccess(ctx, office, 'KEEPING', ['BASIC', 'CAREER', 'CONDUCT', 'FAMILY'], null, id)
+    if (office !== undefined && !isRead) await logCadreListAccess(ctx, office, 'KEEPING', sections, null, id)
     return office !== undefined
-  },
+  }
+
+const bulkImportHooks: AuditedApprovalHooks = {
+  read: logListRead(['BASIC', 'CAREER', 'CONDUCT', 'FAMILY']),
   hrefOf: (_request, { params }) => `/console/imports?import=${params?.['importId']}`,
 }
+
+const voidingHooks: AuditedApprovalHooks = { read: logListRead(['CAREER']), hrefOf: () => page }
 
 /** The operations whose approval requests reveal the content of a personnel file. */
 export const approvalHooks: readonly HookImplementation[] = [
@@ -50,6 +57,7 @@ export const approvalHooks: readonly HookImplementation[] = [
     auditedApprovalsHook.implement(id, fileApprovalHooks),
   ),
   ...[commitImport, undoImport].map(({ id }) => auditedApprovalsHook.implement(id, bulkImportHooks)),
+  auditedApprovalsHook.implement(voidStep.id, voidingHooks),
   auditedApprovalsHook.implement(importLrmx.id, { read: () => Promise.resolve(true), hrefOf: importPageUrl }),
 ]
 

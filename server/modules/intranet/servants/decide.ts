@@ -8,6 +8,7 @@ import {
   listConflictedAccounts,
   addCheckedFacts,
   assertNotAdmonished,
+  decisionVoidingHooks,
   endFact,
   findDeath,
   findExpulsion,
@@ -17,11 +18,12 @@ import {
   getFile,
   includesOwnOrKinFile,
   readCadreFileAudited,
+  recordDecision,
   type NewFact,
 } from '#modules/intranet/cadres'
 import type { StepHooks } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, DomainError, advisoryLock, type Node, type LocalizedText, type Services, validationError } from '#platform'
+import { type Context, DomainError, type Node, type LocalizedText, type Services, validationError } from '#platform'
 import { type Answers, type Chosen, calculateDueDate, getCaseState, resolveTimeLimit } from '#procedures'
 import { addDays, cite, formatDayWithYear, dayOf } from '#rules'
 import { type Grade, grades, checkGradeVacancy } from '#rules/grades'
@@ -37,6 +39,7 @@ import {
   probationEndDate,
   pendingUnfitAction,
 } from './people.ts'
+import { lockServants, servantVoiding } from './voiding.ts'
 
 export interface Evaluation {
   /** The ids of the files concerned. */
@@ -99,6 +102,7 @@ export async function listRefusals(evaluate: () => Evaluation | Promise<Evaluati
 
 /** Builds a procedure's step hooks from its evaluator. */
 export const hooksForEvaluator = (evaluate: Evaluator): Partial<StepHooks> => ({
+  ...decisionVoidingHooks(servantVoiding),
   async opens(ctx, services, { organisation }, answers) {
     if (organisation === null) throw new DomainError('NOT_FOUND')
     // Log first, because an error message also reveals file contents.
@@ -117,17 +121,19 @@ export const hooksForEvaluator = (evaluate: Evaluator): Partial<StepHooks> => ({
       en: `This case can no longer be approved. Check and withdraw it. ${en}`,
     }))
   },
-  async moved(ctx, services, { organisationId, procedure, defined, life }, added) {
-    if (added.length === 0 || defined.states[getCaseState(life)]?.end !== 'done') return
+  async moved(ctx, services, { id: caseId, organisationId, procedure, defined, life }, [entry]) {
+    if (entry === undefined || defined.states[getCaseState(life)]?.end !== 'done') return
     const office = await getOffice(ctx, organisationId)
-    await advisoryLock(ctx, `servants of ${office.id}`)
+    await lockServants(ctx, office)
     const { about, ends, adds = [] } = await evaluate(ctx, office, life.answers)
     for (const id of about.toSorted()) await getFile(ctx, office, id, true)
     if (procedure === 'grade-promotion') await assertNotAdmonished(ctx, services, office, selectedId(life.answers, 'person'))
-    for (const fact of ends?.facts ?? [])
-      if (fact && ends)
-        await endFact(ctx, office, fact.id, ends.until, ends.isDeath && fact.kind === 'REGISTRATION' ? { endedBy: 'DIED' } : {})
-    await addCheckedFacts(ctx, office, adds)
+    await recordDecision(ctx, office, { caseId, entryId: entry.id, cadreIds: about }, async () => {
+      for (const fact of ends?.facts ?? [])
+        if (fact && ends)
+          await endFact(ctx, office, fact.id, ends.until, ends.isDeath && fact.kind === 'REGISTRATION' ? { endedBy: 'DIED' } : {})
+      await addCheckedFacts(ctx, office, adds)
+    })
   },
 })
 

@@ -78,7 +78,7 @@ async function findCaseOfEntry(ctx: Context, services: Services, entry: MemberLe
 async function planVoidingWithEntry(ctx: Context, services: Services, detail: CaseDetail, source: EntryRow): Promise<SourceCase> {
   const { county, id } = detail
   const plan = await planVoiding(ctx, detail, source)
-  const [effect = detail.defined.words] = describeVoiding(ctx, plan)
+  const [effect = detail.defined.words] = await describeVoiding(ctx, plan)
   return {
     obstacle: await findReturnObstacle(ctx, services, plan),
     effect,

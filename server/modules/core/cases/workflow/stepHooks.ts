@@ -76,7 +76,17 @@ export interface StepHooks {
   /** Returns why a step cannot be voided, although the procedure's `voiding` allows it. */
   findVoidingObstacle?(ctx: Context, plan: VoidingPlan): Promise<LocalizedText | undefined>
   /** Tells the user what `stepsVoided` will change. */
-  describeVoiding?(plan: VoidingPlan): LocalizedText[]
+  describeVoiding?(plan: VoidingPlan, ctx: Context): LocalizedText[] | Promise<LocalizedText[]>
+  /** What to do instead of voiding a step, once the case has been closed for too long. */
+  lateVoidingRemedy?: LocalizedText
+  /** Lists the steps of other cases that must be voided together with this one. The caller must be allowed to void each. */
+  listJointVoidings?(ctx: Context, plan: VoidingPlan): Promise<{ office: Node; caseId: string; entryId: string }[]>
+  /**
+   * Requires a second person's approval of a voiding that has no obstacle.
+   * @param plans the requested voiding, then the joint ones
+   * @throws DomainError PROOF_NEEDED, AGREEMENT_NEEDED
+   */
+  approveVoiding?(ctx: Context, services: Services, plans: readonly [VoidingPlan, ...VoidingPlan[]], reason: string): Promise<void>
   /** Takes back what `moved` did for these entries. Required beside `moved` if a step can be voided. */
   stepsVoided?(ctx: Context, services: Services, detail: CaseDetail, voided: readonly EntryRow[]): Promise<void>
   erased(ctx: Context, detail: Pick<CaseDetail, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>

@@ -12,6 +12,7 @@ import { findBarredIds, isDecision } from './barred.ts'
 import type { CaseReader } from './parties.ts'
 import { syncVacancies } from './staffing.ts'
 import { findStepHooks, type VoidingPlan } from './stepHooks.ts'
+import { readOfficeCase } from './takeStep.ts'
 import { assertNotOwnCase } from './validateStep.ts'
 import { deleteVoidedTurns, restoreEscalations } from './voidedTurns.ts'
 import { certificateVoidingHook, describeVoiding, findVoidingObstacle, isOwnStep, listVoidedDocuments, planVoiding } from './voidingPlan.ts'
@@ -93,6 +94,39 @@ async function planOwnVoiding(ctx: Context, services: Services, detail: CaseDeta
   return plan
 }
 
+/**
+ * Plans the voidings in other cases that must go with this one.
+ * @param lock locks those cases
+ * @throws DomainError WRONG_STATE if the caller cannot void one of them
+ */
+async function planJointVoidings(ctx: Context, services: Services, plan: VoidingPlan, lock: boolean): Promise<VoidingPlan[]> {
+  const plans: VoidingPlan[] = []
+  for (const { office, caseId, entryId } of (await findStepHooks(ctx, plan.before.procedure)?.listJointVoidings?.(ctx, plan)) ?? []) {
+    try {
+      const { whole, reader } = await readOfficeCase(ctx, services, office, caseId, lock)
+      plans.push(await planOwnVoiding(ctx, services, whole, reader, getEntry(whole, entryId)))
+    } catch (error) {
+      if (!(error instanceof DomainError)) throw error
+      const { zh, en } =
+        error.code === 'NOT_FOUND'
+          ? { zh: '您无权办理，请由其他人员撤销。', en: 'You may not handle it. Ask a colleague.' }
+          : error.sentence
+      throw domainError('WRONG_STATE', `另有办件须一并撤销：${zh}`, `A step of another case must be voided with this one. ${en}`)
+    }
+  }
+  return plans
+}
+
+/** Lists the effects of a voiding and of its joint ones. A sentence that they share is listed once. */
+async function describeVoidings(ctx: Context, plan: VoidingPlan, joint: readonly VoidingPlan[]): Promise<LocalizedText[]> {
+  const effects = joint.map(({ before: { number } }) => ({
+    zh: `办件${number}的相应步骤一并撤销。`,
+    en: `The matching step of case ${number} is voided too.`,
+  }))
+  for (const each of [plan, ...joint]) effects.push(...(await describeVoiding(ctx, each)))
+  return joint.length === 0 ? effects : effects.filter(({ zh }, n) => effects.findLastIndex((other) => other.zh === zh) === n)
+}
+
 /** @throws DomainError NOT_FOUND */
 export async function previewVoiding(
   ctx: Context,
@@ -102,7 +136,8 @@ export async function previewVoiding(
 ): Promise<{ effects: LocalizedText[]; obstacle: LocalizedText | null }> {
   const entry = getEntry(whole, entryId)
   try {
-    return { effects: describeVoiding(ctx, await planOwnVoiding(ctx, services, whole, reader, entry)), obstacle: null }
+    const plan = await planOwnVoiding(ctx, services, whole, reader, entry)
+    return { effects: await describeVoidings(ctx, plan, await planJointVoidings(ctx, services, plan, false)), obstacle: null }
   } catch (error) {
     if (!(error instanceof DomainError)) throw error
     return { effects: [], obstacle: error.sentence }
@@ -111,7 +146,7 @@ export async function previewVoiding(
 
 /**
  * Voids a step of a locked case. Voiding a voided step has no effect.
- * @throws DomainError NOT_FOUND, WRONG_STATE, SAME_PERSON
+ * @throws DomainError NOT_FOUND, WRONG_STATE, SAME_PERSON, PROOF_NEEDED, AGREEMENT_NEEDED
  */
 export async function voidOwnStep(
   ctx: Context,
@@ -122,5 +157,9 @@ export async function voidOwnStep(
 ): Promise<CaseDetail> {
   const entry = getEntry(whole, entryId)
   if (parseVoidedName(entry.step) !== undefined) return whole
-  return applyVoiding(ctx, services, await planOwnVoiding(ctx, services, whole, reader, entry), reason)
+  const plan = await planOwnVoiding(ctx, services, whole, reader, entry)
+  const joint = await planJointVoidings(ctx, services, plan, true)
+  await findStepHooks(ctx, whole.procedure)?.approveVoiding?.(ctx, services, [plan, ...joint], reason)
+  for (const each of joint) await applyVoiding(ctx, services, each, reason)
+  return applyVoiding(ctx, services, plan, reason)
 }

@@ -116,6 +116,11 @@ async function findNewerCase(ctx: Context, services: Services, { before, after }
     : findStepHooks(ctx, defined.code)?.findReopeningObstacle?.(ctx, before, services)
 }
 
+const lateVoidingRemedy: LocalizedText = {
+  zh: '请重新申请；已发证照的，由发证单位撤销证照。',
+  en: 'Apply again; the issuing office can revoke a certificate.',
+}
+
 /** Returns why the case cannot go back, whatever the step: its data is erased, it closed too long ago, or later work rests on it. */
 export async function findReturnObstacle(ctx: Context, services: Services, plan: VoidingPlan): Promise<LocalizedText | undefined> {
   const { before, later, reopens } = plan
@@ -126,11 +131,10 @@ export async function findReturnObstacle(ctx: Context, services: Services, plan:
   const days = ruleInteger('CASE-VOIDING', 'days', { on: today, at: before.county })
   const { voiding } = before.defined
   const hasTimeLimit = typeof voiding !== 'object' || voiding.anytime !== true
-  if (hasTimeLimit && before.closedOn !== null && addDays(before.closedOn, days) < today)
-    return {
-      zh: `办结已超过${days}天，不能撤销。请重新申请；已发证照的，由发证单位撤销证照。`,
-      en: `The case closed more than ${days} days ago. Apply again; the issuing office can revoke a certificate.`,
-    }
+  if (hasTimeLimit && before.closedOn !== null && addDays(before.closedOn, days) < today) {
+    const { zh, en } = findStepHooks(ctx, before.procedure)?.lateVoidingRemedy ?? lateVoidingRemedy
+    return { zh: `办结已超过${days}天，不能撤销。${zh}`, en: `The case closed more than ${days} days ago. ${en}` }
+  }
   return (
     (await ctx.hooks.find(certificateVoidingHook)?.findObstacle(ctx, plan)) ??
     (await findStepHooks(ctx, before.procedure)?.findVoidingObstacle?.(ctx, plan)) ??
@@ -146,7 +150,7 @@ export const findVoidingObstacle = async (ctx: Context, services: Services, plan
 export const listVoidedDocuments = ({ before, voided }: VoidingPlan): LocalizedText[] =>
   voided.flatMap((row) => findIssuedDocument(before, before.rows.indexOf(row)) ?? [])
 
-export function describeVoiding(ctx: Context, plan: VoidingPlan): LocalizedText[] {
+export async function describeVoiding(ctx: Context, plan: VoidingPlan): Promise<LocalizedText[]> {
   const { defined, life } = plan.after
   const [step, state] = [defined.steps[plan.entry.step]?.words, defined.states[getCaseState(life)]?.words]
   const timeout = defined.steps[findDueMachineStep(defined, life, dayOf(ctx.now)) ?? '']?.words
@@ -168,7 +172,7 @@ export function describeVoiding(ctx: Context, plan: VoidingPlan): LocalizedText[
       en: `“${en}” is void. Take back any copy that was handed out.`,
     })),
     ...(ctx.hooks.find(certificateVoidingHook)?.describe(plan) ?? []),
-    ...(findStepHooks(ctx, defined.code)?.describeVoiding?.(plan) ?? []),
+    ...((await findStepHooks(ctx, defined.code)?.describeVoiding?.(plan, ctx)) ?? []),
     {
       zh: '原记录和撤销原因保留备查，可查看本件的人员均可见。',
       en: 'The entry and the reason are kept. Everyone who can read the case sees them.',

@@ -1,0 +1,61 @@
+/** What appointments and removals add to the voiding of a decision: swaps within a batch, and probations that ended because of it. */
+import { type Decision, type DecisionVoiding, listBlockedPositions, listDecisions, toRefusal } from '#modules/intranet/cadres'
+import { type Context, hashOf, type LocalizedText, type Node, sql, uuidFromHash } from '#platform'
+import { listDoneCompanions, markItemPlanned } from './batchItems.ts'
+
+/** Returns the id of the fact that an appointment adds. */
+export const officeFactId = ({ id }: { id: string }): string => uuidFromHash(hashOf([id, 'office']))
+
+/** Lists the appointments of the same batch that fill a position to which this decision's person would return. */
+async function listSuccessors(ctx: Context, office: Node, decision: Decision): Promise<Decision[]> {
+  const positionIds = (await listBlockedPositions(ctx, office, [decision])).map(({ id }) => id)
+  const successors: Decision[] = []
+  for (const caseId of await listDoneCompanions(ctx, office, decision.caseId, positionIds)) {
+    const decisions = await listDecisions(ctx, office, caseId)
+    successors.push(...decisions.filter(({ changes }) => changes.some(({ before }) => before === undefined)))
+  }
+  return successors
+}
+
+/** Lists the other moves of a swap or a rotation, none of which can be voided first. A chain is voided one by one, from its end. */
+async function listSwapPartners(ctx: Context, office: Node, decision: Decision): Promise<Decision[]> {
+  // A map's iterator also visits the entries that are added meanwhile.
+  const reached = new Map([[decision.caseId, decision]])
+  const predecessors = new Map<string, Decision[]>()
+  for (const move of reached.values())
+    for (const successor of await listSuccessors(ctx, office, move)) {
+      predecessors.set(successor.caseId, [...(predecessors.get(successor.caseId) ?? []), move])
+      if (!reached.has(successor.caseId)) reached.set(successor.caseId, successor)
+    }
+  const cycle = new Set([decision])
+  for (const { caseId } of cycle) for (const move of predecessors.get(caseId) ?? []) cycle.add(move)
+  return [...cycle].slice(1)
+}
+
+/** An office on probation must not come back after its case has closed, because nobody would assess it. */
+async function findEndedProbation(ctx: Context, office: Node, { caseId, changes }: Decision): Promise<LocalizedText | undefined> {
+  const reopened = changes.flatMap(({ before }) => (before?.answers['trialUntil'] === undefined ? [] : [before]))
+  const closed = await ctx.query(sql<{ id: string; number: string }>`
+    select id, number from cases.case
+    where county = ${office.county} and about_id = any(${reopened.flatMap(({ positionId }) => positionId ?? [])}::uuid[])
+      and procedure = 'cadre-appointment' and state in ('TRIAL_ENDED', 'NOT_CONFIRMED') and id <> ${caseId}`)
+  const ended = closed.find((appointment) => reopened.some(({ id }) => id === officeFactId(appointment)))
+  return (
+    ended &&
+    toRefusal(
+      `原职务的试用已在办件${ended.number}中终止，请先撤销该步骤。`,
+      `The probation of the former office has since been ended in case ${ended.number}. Void that step first.`,
+    )
+  )
+}
+
+/** The voiding of appointments and removals. */
+export const moveVoiding: DecisionVoiding = {
+  steps: ['takeOffice', 'dismiss', 'remove'],
+  listJoint: listSwapPartners,
+  findObstacle: findEndedProbation,
+  async undone(ctx, office, { caseId }) {
+    // After a voided dismissal, the appointment itself still stands.
+    if ((await listDecisions(ctx, office, caseId)).length === 0) await markItemPlanned(ctx, office, caseId)
+  },
+}
