@@ -80,7 +80,8 @@ async function loadAdjustments(
   return {
     'organisations.organisation': (row) => (row['id'] === rootId ? { parent_id: parent.id } : {}),
     'organisations.affiliation': (row) => ({ parent_id: row['organisation_id'] === rootId ? parent.id : knownOrNull(row['parent_id']) }),
-    'organisations.change': (row) => ({ other_id: knownOrNull(row['other_id']) }),
+    // An archive lacks the consequences that voiding a document needs.
+    'organisations.change': (row) => ({ other_id: knownOrNull(row['other_id']), replaced: null }),
     'provisions.provision': () => (sharesTopArea(plan) ? null : {}),
     // Numbered after the snapshots here, so that a year that a superior has locked gains no members.
     'statistics.closed': (row) => ({ turn: Number(row['turn']) + turn }),

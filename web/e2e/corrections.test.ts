@@ -1,15 +1,18 @@
-/** Users undo mistakes on the phone and in the console: a death, a dues payment, a meeting, a double entry, and steps of cases. */
+/** Users undo mistakes on the phone and in the console: a death, a dues payment, a meeting, a double entry, a merger, and steps of cases. */
 import { randomUUID } from 'node:crypto'
 import { openMyCase } from '#contract/core/cases'
 import { me } from '#contract/portal/identity'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { getMember } from '#contract/directory/members'
+import { putChange } from '#contract/directory/organisations'
+import type { BodyIn } from '#contract/operation'
 import { getGathering } from '#contract/party-life/meetings'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { demoId, findNode } from '#modules/directory/organisations'
 import { transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { applyForAdmission, nextApplicantIdentityNumber, readAdmission, takeAdmissionStep } from '../../server/test/drivers/admission.ts'
+import { withApproval } from '../../server/test/drivers/approvals.ts'
 import { type BranchOffice, recordStatusChange } from '../../server/test/drivers/corrections.ts'
 import { appointDuesClerks, assessDues, fetchDuesLedger } from '../../server/test/drivers/dues.ts'
 import { holdThemeDay } from '../../server/test/drivers/gathering.ts'
@@ -247,4 +250,44 @@ test('a secretary compares two records of one member and merges them, and then u
   await page.getByText('已提交').waitFor()
   await approve(admin, '经核对档案')
   expect(await stageOf(duplicateId)).toBe('FULL')
+})
+
+test('a committee voids a wrong merger in the console, after a preview', async () => {
+  const { admin, committee, branch } = office
+  const approver = await signInAs(site.app, { role: 'COMMITTEE_ADMIN', node: committee, name: '杨复核' })
+  const [newId, today] = [randomUUID(), daysAgo(0)]
+  const enter = (organisationId: string, documentNo: string, change: BodyIn<typeof putChange>['change']) => {
+    const body = { documentNo, decidedOn: today, effectiveOn: today, change }
+    const params = { organisationId, changeId: randomUUID() }
+    return withApproval(approver, () => admin.call(putChange, { params, body })).then(() => params.changeId)
+  }
+  const names = { name: '新寨村党支部', shortName: '新寨村党支部' }
+  await enter(committee.id, '金党发〔2026〕61号', {
+    kind: 'CREATE',
+    newId,
+    parentId: committee.id,
+    ...names,
+    organisationKind: 'BRANCH',
+    sector: 'RURAL',
+  })
+  const added = await getNode(newId)
+  const [memberId = ''] = await registerMembers(await signInAs(site.app, { role: 'BRANCH_SECRETARY', node: added }), added, 1)
+  const branchOfMember = async () => (await admin.call(getMember, { params: { organisationId: committee.id, memberId } })).organisationId
+  const changeId = await enter(newId, '金党发〔2026〕62号', { kind: 'MERGE', into: branch.id })
+  await expect.poll(branchOfMember, { timeout: 60_000 }).toBe(branch.id)
+
+  const page = await site.openAs('周丽萍', `/console/o/${committee.id}/changes?change=${changeId}`, { size: 'console' })
+  await page.getByRole('button', { name: '录错了？' }).click()
+  const section = page.getByRole('region', { name: '撤销录入' })
+  await section.getByText('1名党员视为一直在新寨村党支部').waitFor()
+  await section.getByLabel('撤销原因').fill('文件合并的是老寨村党支部')
+  await saveScreenshot(page, 'corrections-console-organisation')
+  expect(await a11yViolations(page)).toEqual([])
+  await section.getByRole('button', { name: '确认撤销' }).click()
+  await section.getByText('已提交').waitFor()
+  await approve(approver, '老寨村党支部')
+  await expect.poll(branchOfMember, { timeout: 60_000 }).toBe(newId)
+  await page.reload()
+  await page.getByText('文件合并的是老寨村党支部（周丽萍').waitFor()
+  await saveScreenshot(page, 'corrections-console-organisation-voided')
 })

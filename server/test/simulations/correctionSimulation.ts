@@ -153,6 +153,13 @@ class CorrectionSimulation {
     this.later(id, wasHeld ? 'meeting too early' : 'wrong meeting', false, () => untidy.correctMeeting(id, wasHeld ? today : undefined))
   }
 
+  /** Enters a merger or a move that was never decided, and voids it. */
+  async enterWrongRestructuring(): Promise<void> {
+    const kind = this.isMerged ? 'MOVE' : 'MERGE'
+    await this.untidy.restructureByMistake(kind, addDays(this.today, -this.random.below(40)))
+    this.counts[`wrong ${kind}`] = (this.counts[`wrong ${kind}`] ?? 0) + 1
+  }
+
   async finishPending(isDue: (pending: Pending) => boolean): Promise<void> {
     for (const [name, pending] of this.pending) {
       if (!isDue(pending)) continue
@@ -222,6 +229,7 @@ export async function runCorrectionSimulation(
     for (let n = 1; addDays(firstDay, n * roundDays) < lastDay; n += 1) {
       simulation.setDay(addDays(firstDay, n * roundDays))
       await simulation.round(n === mergerRound)
+      if (n === mergerRound - 1 || n === mergerRound + 1) await simulation.enterWrongRestructuring()
       if (n === 6) [, wrongPaymentId, paidOn] = [await clean.collect('李交费'), await untidy.collect('李未交'), simulation.today]
       if (n === 7 && locks) {
         await lockYear(await untidy.who('ORG_DEPARTMENT', '州'), untidy.node('州'), 2026)

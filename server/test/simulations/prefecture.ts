@@ -1,6 +1,8 @@
 /** The prefecture of correctionSimulation.ts: its organisations, and the entries, corrections and reads that its officers make. */
 import { randomUUID } from 'node:crypto'
 import { putMember, transferMember } from '#contract/directory/members'
+import { putChange } from '#contract/directory/organisations'
+import { voidChange } from '#contract/directory/organisationVoiding'
 import { amendGathering, voidGathering } from '#contract/party-life/record'
 import type { Role } from '#contract/roles'
 import { listBranchAccounts } from '#modules/membership/dues'
@@ -10,7 +12,7 @@ import { addDays } from '#rules'
 import type { Person, TestApp, TestOrganisation } from '#test-app'
 import { ask, changeOrganisation, figuresByName } from '../drivers/analytics.ts'
 import { withApproval } from '../drivers/approvals.ts'
-import { type BranchOffice, correctChange, recordStatusChange } from '../drivers/corrections.ts'
+import { type BranchOffice, correctChange, recordStatusChange, settleMemberChanges } from '../drivers/corrections.ts'
 import { collectDues } from '../drivers/dues.ts'
 import { holdThemeDay } from '../drivers/gathering.ts'
 import { memberBody } from '../drivers/membership.ts'
@@ -153,6 +155,19 @@ export class Prefecture {
       kind: 'MERGE',
       into: this.node(successor).id,
     })
+  }
+
+  /** Enters a backdated merger of the merged branch into another one, or a move of a branch, and voids it. */
+  async restructureByMistake(kind: 'MERGE' | 'MOVE', on: string): Promise<void> {
+    const [admin, approver] = [await this.who('ORG_DEPARTMENT', '州'), await this.testApp.signIn('ORG_DEPARTMENT', '省委')]
+    const change = kind === 'MERGE' ? { kind, into: this.node('甲二').id } : { kind, newParentId: this.node('乙镇').id }
+    const params = { organisationId: this.node(kind === 'MERGE' ? mergedBranch : '甲二').id, changeId: randomUUID() }
+    const body = { documentNo: '组发1号', decidedOn: on, effectiveOn: on, change }
+    await withApproval(approver, () => admin.call(putChange, { params, body }))
+    await settleMemberChanges(this.testApp)
+    await withApproval(approver, () => admin.call(voidChange, { params, body: { reason: '选错了支部' } }))
+    await settleMemberChanges(this.testApp)
+    if (kind === 'MERGE') this.#people.delete(`BRANCH_SECRETARY ${mergedBranch}`)
   }
 
   async fetchBalances(year: number): Promise<Record<string, Balance>> {

@@ -11,18 +11,17 @@ import {
   listConsequences,
   listPostHolders,
   type LocalizedText,
-  markConsequencesUndone,
   movePosts,
   notifyAll,
   type RecordedNodeChange,
   type Services,
   sql,
-  undoConsequences,
   type UndoPreview,
   type UndoRule,
 } from '#platform'
 import { dayOf, formatDayWithYear } from '#rules'
 import { deleteStay, endStay } from './affiliation.ts'
+import { queueConsequenceUndo } from './corrections/apply.ts'
 import { describeWrongDocuments, listWrongDocuments } from './corrections/documents.ts'
 import { wrongBranchRecordsHook } from './corrections/plan.ts'
 import { restoreGroup, undoDeparture } from './corrections/stays.ts'
@@ -166,16 +165,8 @@ async function returnMembers(ctx: Context, change: RecordedNodeChange, rows: rea
     await voidMove(ctx, change.id, move)
     for (const { id: nodeId, county, path } of [from, into])
       ctx.emit({ type: 'members.member.corrected', county, nodeId, path, subjectId, data: { since: on } })
-    const consequenceIds = consequences.map(({ id }) => id)
-    await markConsequencesUndone(ctx, consequenceIds)
-    const returned: Return = {
-      id: change.id,
-      kind: change.kind,
-      memberId: subjectId,
-      intoId: into.id,
-      since: move.arrival.recordedAt,
-      consequenceIds,
-    }
+    await queueConsequenceUndo(ctx, subjectId, consequences)
+    const returned: Return = { id: change.id, kind: change.kind, memberId: subjectId, intoId: into.id, since: move.arrival.recordedAt }
     await addJob(ctx, 'members.finishReturn', returned)
   }
   for (const { county, id, path } of [from, into]) await recountBranch(ctx, county, id, path)
@@ -188,17 +179,16 @@ export const returnMembersRule: UndoRule = {
   run: returnMembers,
 }
 
-type Return = Pick<RecordedNodeChange, 'id' | 'kind'> & Record<'memberId' | 'intoId' | 'since', string> & { consequenceIds: string[] }
+type Return = Pick<RecordedNodeChange, 'id' | 'kind'> & Record<'memberId' | 'intoId' | 'since', string>
 
-/** Restores what a returned member's move had ended, revokes the letters that name the wrong branch, and tells the member. */
+/** Revokes a returned member's letters that name the wrong branch, and tells the member. The letters are encrypted, so a job does it. */
 export const finishReturnJob = (services: Services): Job => ({
   name: 'members.finishReturn',
   async work(ctx, payload) {
-    const { id, kind, memberId, intoId, since, consequenceIds } = payload as Return
+    const { id, kind, memberId, intoId, since } = payload as Return
     const member = await findLocatedMember(ctx, memberId)
     const from = member && (await findNode(ctx, member.organisationId))
     if (member === undefined || from === undefined) return
-    await undoConsequences(ctx, services, consequenceIds)
     const documents = await listWrongDocuments(ctx, services, member, {}, { branch: await findNode(ctx, intoId), since })
     for (const document of documents) await document.revoke(ctx)
     const accounts = await ctx.query(
@@ -215,7 +205,6 @@ export const finishReturnJob = (services: Services): Job => ({
         href: '/me',
       },
     )
-    ctx.emit({ type: 'members.member.changed', county: from.county, nodeId: from.id, path: from.path, subjectId: memberId })
     ctx.after(() => services.forget())
   },
 })

@@ -26,8 +26,8 @@ import { planUndo, type UndoPlan } from './undoPlans.ts'
 const obstacles = {
   voided: { zh: '该文件的录入已撤销。', en: 'This document is already void.' },
   notEntered: {
-    zh: '该调整由整建制转接或行政区划调整产生，或录入于 0.5.0 版之前，不能撤销。请按现状另行发文调整。',
-    en: 'This change comes from a transfer, an area change or a release before 0.5.0, and cannot be voided. Issue a new document.',
+    zh: '该文件由整建制转接或行政区划调整产生、随数据迁入，或录入于 0.5.0 版之前，不能撤销。请按现状另行发文调整。',
+    en: 'This change comes from a transfer, an area change, an archive or a release before 0.5.0, and cannot be voided. Issue a new document.',
   },
   outOfScope: {
     zh: '该调整涉及您管理范围之外的党组织，请由共同上级撤销。',

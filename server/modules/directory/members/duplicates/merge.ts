@@ -161,7 +161,7 @@ export async function applyDuplicateMerge(
   await withTreeScope(ctx, async (treeCtx) => {
     await insertMerge(treeCtx, merge)
     await applyMerge(treeCtx, merge, 'request')
-    await withEndedOfficesRecorded(treeCtx, merge.duplicateId, voiding.home.path, () =>
+    await withEndedOfficesRecorded(treeCtx, [merge.duplicateId], voiding.home.path, () =>
       applyCorrection(treeCtx, services, voiding, { correctionId: merge.id, reason: `重复登记，已合并：${reason}` }),
     )
   })
