@@ -12,7 +12,6 @@ import { demoId, findNode } from '#modules/directory/organisations'
 import { transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { applyForAdmission, nextApplicantIdentityNumber, readAdmission, takeAdmissionStep } from '../../server/test/drivers/admission.ts'
-import { withApproval } from '../../server/test/drivers/approvals.ts'
 import { type BranchOffice, recordStatusChange } from '../../server/test/drivers/corrections.ts'
 import { appointDuesClerks, assessDues, fetchDuesLedger } from '../../server/test/drivers/dues.ts'
 import { holdThemeDay } from '../../server/test/drivers/gathering.ts'
@@ -254,29 +253,33 @@ test('a secretary compares two records of one member and merges them, and then u
 
 test('a committee voids a wrong merger in the console, after a preview', async () => {
   const { admin, committee, branch } = office
-  const approver = await signInAs(site.app, { role: 'COMMITTEE_ADMIN', node: committee, name: '杨复核' })
+  const approver = await signInAs(site.app, { role: 'ORG_DEPARTMENT', node: await getNode(committee.parentId ?? ''), name: '杨复核' })
   const [newId, today] = [randomUUID(), daysAgo(0)]
-  const enter = (organisationId: string, documentNo: string, change: BodyIn<typeof putChange>['change']) => {
-    const body = { documentNo, decidedOn: today, effectiveOn: today, change }
-    const params = { organisationId, changeId: randomUUID() }
-    return withApproval(approver, () => admin.call(putChange, { params, body })).then(() => params.changeId)
-  }
-  const names = { name: '新寨村党支部', shortName: '新寨村党支部' }
-  await enter(committee.id, '金党发〔2026〕61号', {
-    kind: 'CREATE',
-    newId,
-    parentId: committee.id,
-    ...names,
-    organisationKind: 'BRANCH',
-    sector: 'RURAL',
+  const requestOf = (organisationId: string, documentNo: string, change: BodyIn<typeof putChange>['change']) => ({
+    params: { organisationId, changeId: randomUUID() },
+    body: { documentNo, decidedOn: today, effectiveOn: today, change },
   })
+  const names = { name: '新寨村党支部', shortName: '新寨村党支部' }
+  await admin.call(
+    putChange,
+    requestOf(committee.id, '金党发〔2026〕61号', {
+      kind: 'CREATE',
+      newId,
+      parentId: committee.id,
+      ...names,
+      organisationKind: 'BRANCH',
+      sector: 'RURAL',
+    }),
+  )
   const added = await getNode(newId)
   const [memberId = ''] = await registerMembers(await signInAs(site.app, { role: 'BRANCH_SECRETARY', node: added }), added, 1)
   const branchOfMember = async () => (await admin.call(getMember, { params: { organisationId: committee.id, memberId } })).organisationId
-  const changeId = await enter(newId, '金党发〔2026〕62号', { kind: 'MERGE', into: branch.id })
+  const merger = requestOf(newId, '金党发〔2026〕62号', { kind: 'MERGE', into: branch.id })
+  await admin.refusal(putChange, merger)
+  await approve(approver, '62号')
   await expect.poll(branchOfMember, { timeout: 60_000 }).toBe(branch.id)
 
-  const page = await site.openAs('周丽萍', `/console/o/${committee.id}/changes?change=${changeId}`, { size: 'console' })
+  const page = await site.openAs('周丽萍', `/console/o/${committee.id}/changes?change=${merger.params.changeId}`, { size: 'console' })
   await page.getByRole('button', { name: '录错了？' }).click()
   const section = page.getByRole('region', { name: '撤销录入' })
   await section.getByText('1名党员视为一直在新寨村党支部').waitFor()
