@@ -234,8 +234,8 @@ export {
   personReference,
   postHolder,
 } from './references/personDeclarations.ts'
+export type { Consequence } from './references/consequenceRow.ts'
 export {
-  type Consequence,
   consequenceHook,
   defineUndoableUpdate,
   describeConsequences,

@@ -292,5 +292,6 @@ test('a committee voids a wrong merger in the console, after a preview', async (
   await expect.poll(branchOfMember, { timeout: 60_000 }).toBe(newId)
   await page.reload()
   await page.getByText('文件合并的是老寨村党支部（周丽萍').waitFor()
+  await page.getByRole('row', { name: /62号 .*已作废/ }).waitFor()
   await saveScreenshot(page, 'corrections-console-organisation-voided')
 })

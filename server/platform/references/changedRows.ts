@@ -1,7 +1,8 @@
 /** Records which columns of a table's rows some work changes, and puts the earlier values back. */
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
-import { type Consequence, isSameRow, valuesOf } from './consequences.ts'
+import type { Consequence } from './consequenceRow.ts'
+import { isSameRow, valuesOf } from './consequences.ts'
 
 /** Lists the columns of a table's primary key. */
 export async function listKeyColumns(ctx: Context, table: string): Promise<string[]> {

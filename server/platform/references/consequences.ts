@@ -4,19 +4,7 @@ import { type RawBuilder, sql } from '../db/database.ts'
 import { defineHook, type HookImplementation } from '../hooks/hook.ts'
 import type { Services } from '../module.ts'
 import type { LocalizedText } from '../runtime/errors.ts'
-
-type Values = Readonly<Record<string, unknown>>
-
-export interface Consequence {
-  id: string
-  /** The subject whose change caused it, or the document that changed a node. */
-  causeId: string
-  kind: string
-  /** The key of the affected record. */
-  record: Values
-  before: Values
-  after: Values
-}
+import type { Consequence } from './consequenceRow.ts'
 
 export interface ConsequenceKind {
   /** Says what an undo does to this many records, or what a person must do about them. */

@@ -3,7 +3,7 @@ import type { Node } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import type { RawBuilder } from '../db/database.ts'
 import type { LocalizedText } from '../runtime/errors.ts'
-import type { Consequence } from './consequences.ts'
+import type { Consequence } from './consequenceRow.ts'
 import type { PersonReference } from './personDeclarations.ts'
 
 /** A node is `merged` or `closed` into a successor, and `dissolved` without one. Only a rule with `run` can be for `moved`. */

@@ -27,7 +27,7 @@ const exceptions: Readonly<Record<string, string>> = {
     incidents.replyToInstruction judging.decide jurisdictions.confirmEmergency knowledge.replyToQuestion meetings.archiveGathering
     meetings.cancelGathering meetings.notifyGathering meetings.openVideo meetings.signInToGathering meetings.startGathering
     cases.voidStep meetings.voidGathering dues.recountReversal members.correctMemberChange members.mergeMembers members.undoMemberMerge
-    members.transferMember news.decideSubmission notifications.readNotification partners.answerOrder partners.moveGiven
+    organisations.voidChange members.transferMember news.decideSubmission notifications.readNotification partners.answerOrder partners.moveGiven
     partnerships.claimWish privacy.answerPrivacyRequest provisions.confirmDefaults quality.confirmRecord ratings.putMyRating
     ratings.putRating ratings.putReceiptRating reports.answerReport reviews.putBallot reviews.putMyToken services.confirmCatalogue
     setup.adoptStarterContent setup.finishSetup setup.initialise statistics.countStatistics statistics.lockStatistics study.finishChapter

@@ -3,10 +3,10 @@
  * applies it.
  */
 import type { BodyOf } from '#contract/operation'
-import type { putChange } from '#contract/directory/organisations'
+import type { z } from 'zod'
+import type { putChange, Term } from '#contract/directory/organisations'
 import { type Context, DomainError, type Node, type LocalizedText, sql } from '#platform'
 import { allColumns, type StoredOrganisation } from './rows.ts'
-import type { CommitteeTerm } from './terms.ts'
 
 export type ChangeDocument = BodyOf<typeof putChange>
 
@@ -18,7 +18,7 @@ export interface Replaced {
   names?: Pick<StoredOrganisation, 'kind' | 'name' | 'shortName' | 'nameFull'>
   parentId?: string | null
   exception?: { documentNo: string; reason: string; fromDay: string; untilDay: string | null } | undefined
-  term?: CommitteeTerm | undefined
+  term?: z.output<typeof Term> | undefined
   /** Of the term as the document left it, in hexadecimal. */
   termHash?: string
 }

@@ -14,6 +14,7 @@ import {
   personReference,
   type UndoPreview,
   consequenceHook,
+  recordConsequence,
 } from '#platform'
 import { type MeetingScope, getMeetingScope } from './scope.ts'
 import { notifyConfirmers } from './contributors.ts'
@@ -71,15 +72,15 @@ export const exemptedMemberReference: PersonReference = personReference({
   run: async (ctx, { rows: departures }) => {
     const isRunning = sql`(t.county, t.organisation_id, t.member_id) = (d.county, d.organisation_id, d.member_id)
     and t.year >= extract(year from d.left_on) and (t.ended_on is null or t.ended_on > d.left_on)`
-    await ctx.query(sql`
-    with copied as (insert into meetings.exemption (county, id, organisation_id, path, member_id, name, year, reason, ended_on, by_name)
+    const copies = await ctx.query(sql<Record<'county' | 'id' | 'memberId', string>>`
+    insert into meetings.exemption (county, id, organisation_id, path, member_id, name, year, reason, ended_on, by_name)
     select t.county, gen_random_uuid(), m.organisation_id, m.path, m.id, m.name, t.year, t.reason, t.ended_on, t.by_name
     from ${departures} d join meetings.exemption t on ${isRunning} join members.member m on (m.county, m.id) = (t.county, t.member_id)
     where ${isOnRoster} and exists (
       select from organisations.change c
       where c.kind in ('MERGE', 'SPLIT') and (c.organisation_id, c.other_id, c.effective_on) = (t.organisation_id, m.organisation_id, d.left_on))
-    on conflict do nothing returning county, id, member_id)
-    insert into platform.consequence (cause_id, kind, record) select member_id, ${copiedExemptionKind}, jsonb_build_object('county', county, 'id', id) from copied`)
+    on conflict do nothing returning county, id, member_id`)
+    for (const { memberId: causeId, ...record } of copies) await recordConsequence(ctx, { causeId, kind: copiedExemptionKind, record })
     await endedExemptions.run(ctx, {
       causeId: sql`d.member_id`,
       set: sql`ended_on = d.left_on, version = t.version + 1`,
