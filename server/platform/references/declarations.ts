@@ -6,7 +6,7 @@ import type { LocalizedText } from '../runtime/errors.ts'
 import type { Consequence } from './consequenceRow.ts'
 import type { PersonReference } from './personDeclarations.ts'
 
-/** A node is `merged` or `closed` into a successor, and `dissolved` without one. Only a rule with `run` can be for `moved`. */
+/** A node is `merged` or `closed` into a successor, and `dissolved` without one. Only a rule with `run`, or a `history`, can be for `moved`. */
 export type ChangeKind = 'moved' | 'merged' | 'dissolved' | 'split' | 'closed'
 
 export interface NodeChange {
@@ -22,6 +22,7 @@ export interface NodeChange {
   details: Readonly<Record<string, unknown>>
 }
 
+/** A change that is being voided. For a move, `into` is the wrong parent, `details` has `formerParentPath`, and only previews run. */
 export type RecordedNodeChange = NodeChange & { id: string }
 
 export type UndoPreview = Record<'effects' | 'blockers', LocalizedText[]>

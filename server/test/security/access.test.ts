@@ -67,7 +67,7 @@ const relations: Relation[] = ['own', 'child', 'parent', 'sibling', 'other']
 interface Records {
   formId: string
   memberId: string
-  /** The member's registration in the ledger. */
+  /** The member's registration in the ledger, and a change document. */
   changeId: string
   gatheringId: string
   /** A file attached to the gathering. */
@@ -203,6 +203,13 @@ beforeAll(async () => {
     })
     const incidentId = await testApp.inside((ctx) => insertTestIncident(ctx, organisationId, fileId))
     const { id: formId } = await publish(deskOf(secretary, organisationId), designOf())
+    const { changeId } = await findChange({ secretary, branch: testApp.node(name) }, memberId, 'REGISTERED')
+    await testApp.inside((ctx) =>
+      ctx.query(sql`
+        insert into organisations.change (id, organisation_id, organisation_name, kind, document_no, decided_on, effective_on, content, content_hash, by_account, by_name)
+        values (${changeId}, ${organisationId}, ${name}, 'RENAME', '1号', '2025-01-01', '2025-01-01', ${JSON.stringify({ kind: 'RENAME', name, shortName: name })}::jsonb,
+          '', ${admin.accountId}, '张三')`),
+    )
     records.set(name, {
       formId,
       incidentId,
@@ -214,7 +221,7 @@ beforeAll(async () => {
       ...(await testApp.inside((ctx) => insertTestAssessment(ctx, testApp.node(name), testApp.node(name), [personOf('EXPERT').accountId]))),
       admissionId,
       articleId: article.id,
-      changeId: (await findChange({ secretary, branch: testApp.node(name) }, memberId, 'REGISTERED')).changeId,
+      changeId,
       assetId,
       itemId,
       batchId,

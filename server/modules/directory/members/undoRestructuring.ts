@@ -23,7 +23,6 @@ import { dayOf, formatDayWithYear } from '#rules'
 import { deleteStay, endStay } from './affiliation.ts'
 import { queueConsequenceUndo } from './corrections/apply.ts'
 import { describeWrongDocuments, listWrongDocuments } from './corrections/documents.ts'
-import { wrongBranchRecordsHook } from './corrections/plan.ts'
 import { restoreGroup, undoDeparture } from './corrections/stays.ts'
 import { findLocatedMember } from './currentStatus.ts'
 import { isRestructuring, listLedgerEntries, type StoredEntry, voidLedgerEntries } from './ledger.ts'
@@ -97,15 +96,15 @@ async function findBlocker(
 }
 
 async function previewReturn(ctx: Context, change: RecordedNodeChange, rows: readonly Consequence[]): Promise<UndoPreview> {
-  const { from, into, on } = change
+  const { from, into } = change
   const moved = await listMovedMembers(ctx, change, rows)
   const blocker = await findBlocker(ctx, change, moved, new Set(rows.map(({ record }) => record['id'])).size)
   if (blocker !== undefined) return { effects: [], blockers: [blocker] }
   const count = moved.filter(({ move }) => move?.arrival.gain === 1).length
   const effects: LocalizedText[] = [
     {
-      zh: `${count}名党员视为一直在${from.name}，其间在${into.name}担任的职务终止，以该支部名义开具的证明作废。`,
-      en: `The members (${count}) count as never having left ${from.name}. Their offices in ${into.name} end, and its letters for them become void.`,
+      zh: `${count}名党员视为一直在${from.name}，其间在${into.name}担任的职务、申请的转接终止，以该支部名义开具的证明作废。`,
+      en: `The members (${count}) count as never having left ${from.name}. Their offices and open transfers in ${into.name} end, and its letters for them become void.`,
     },
     ...describeConsequences(
       ctx,
@@ -113,9 +112,6 @@ async function previewReturn(ctx: Context, change: RecordedNodeChange, rows: rea
       'officer',
     ),
   ]
-  for (const { id, name } of moved)
-    for (const { zh, en } of (await ctx.hooks.find(wrongBranchRecordsHook)?.(ctx, id, into, on)) ?? [])
-      effects.push({ zh: `${name}：${zh}`, en: `${name}: ${en}` })
   return { effects, blockers: [] }
 }
 

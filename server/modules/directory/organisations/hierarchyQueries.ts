@@ -68,6 +68,15 @@ export const selectPastAndPresentSubtreeIds = (organisationIds: string | readonl
     union select a.organisation_id from below b join organisations.affiliation a on a.parent_id = b.id)
   select id from below`
 
+/** SQL: like `selectPastAndPresentSubtreeIds`, with the organisations that a voided move had put there. A locked year may still count them. */
+export const selectRecordedSubtreeIds = (organisationId: string): RawBuilder<unknown> => sql`
+  with recursive below as (
+    select ${organisationId}::uuid as id
+    union select a.organisation_id from below b join (
+      select organisation_id, parent_id from organisations.affiliation
+      union all select organisation_id, other_id from organisations.change where kind = 'VOIDED' and content ->> 'kind' = 'MOVE') a on a.parent_id = b.id)
+  select id from below`
+
 /** SQL: the IDs of the active organisations in a subtree, including its root. */
 export const selectActiveSubtreeIds = (path: string): RawBuilder<unknown> =>
   sql`select id from organisations.organisation where ${isWithin(sql`path`, path)} and dissolved_on is null`

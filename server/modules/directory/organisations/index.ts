@@ -37,6 +37,7 @@ export {
   branchesOf,
   directlyBelow,
   selectPastAndPresentSubtreeIds,
+  selectRecordedSubtreeIds,
   selectActiveSubtreeIds,
   selectOwnAndSuperiorIds,
   organisationsOf,

@@ -4,7 +4,7 @@ import type { Seat, sectors, Term } from '#contract/directory/organisations'
 import { type Context, endPosts, hashOf, type Node, put, type RawBuilder, relation, sql } from '#platform'
 import { addDays, dayOf, rule, type RuleContext } from '#rules'
 import type { Kind } from './kinds.ts'
-import { superiorPaths } from './paths.ts'
+import { isWithin, superiorPaths } from './paths.ts'
 import { emitOrganisationEvent } from './plan.ts'
 
 export type CommitteeSeat = z.output<typeof Seat>
@@ -71,6 +71,15 @@ export async function endSeats(ctx: Context, memberIds: readonly string[], from:
     await endPosts(ctx, memberIds, { roles: ['GUEST'], nodeId: organisation.id })
     emitOrganisationEvent(ctx, 'seatsEnded', organisation, { effectiveOn: day })
   }
+}
+
+/** Ends the current seats of members who no longer belong under the organisation, each on the day they left. */
+export async function endSeatsOfDeparted(ctx: Context, { id, path }: Pick<Node, 'id' | 'path'>): Promise<void> {
+  const memberIds = (await seatsOf(ctx, [id])).map(({ memberId }) => memberId)
+  const departures = await ctx.query(sql<{ memberId: string; leftOn: string }>`
+    select a.member_id, max(a.valid_to) as left_on from members.affiliation a join organisations.organisation o on (o.county, o.id) = (a.county, a.organisation_id)
+    where a.member_id = any(${memberIds}::uuid[]) and ${isWithin(sql`o.path`, path)} group by 1 having every(a.valid_to is not null)`)
+  for (const { memberId, leftOn } of departures) await endSeats(ctx, [memberId], path, superiorPaths(path).at(-1) ?? null, leftOn)
 }
 
 /** Gives back a seat that ended by mistake. Does nothing after a new term has begun, or if another member has become secretary since. */

@@ -10,7 +10,7 @@ import { type ChangeOf, type ChangePlan, compactMessages, emitOrganisationEvent,
 import { getStoredOrganisation } from './read.ts'
 import type { RecordedChange } from './change.ts'
 import type { StoredOrganisation } from './rows.ts'
-import { findStoredTerm, hashStoredTerm } from './terms.ts'
+import { endSeatsOfDeparted, findStoredTerm, hashStoredTerm } from './terms.ts'
 
 export type UndoPlan = Pick<ChangePlan, 'effects' | 'blockers'> & {
   apply(): Promise<void>
@@ -47,6 +47,17 @@ function changesPlaceOf(...organisations: readonly StoredOrganisation[]): RawBui
   return sql`c.kind in ('MOVE', 'MERGE', 'DISSOLVE') and o.path = any(${paths}::text[])`
 }
 
+/** Returns a blocker if another organisation under that parent has taken the name since. */
+async function findNameBlocker(ctx: Context, parentId: string | null, id: string, shortName: string): Promise<LocalizedText | undefined> {
+  const isTaken = (await findSiblingNameBlocker(ctx, parentId, id, shortName)) !== undefined
+  return isTaken
+    ? {
+        zh: `同一上级此后另设了${shortName}。请先为其更名，或撤销其成立文件的录入。`,
+        en: `Another ${shortName} now exists under that superior. Rename it first, or void its founding.`,
+      }
+    : undefined
+}
+
 async function planRenameUndo(request: UndoContext): Promise<UndoPlan> {
   const { ctx, document, organisation, replaced } = request
   const { id, parentId, shortName } = organisation
@@ -55,7 +66,7 @@ async function planRenameUndo(request: UndoContext): Promise<UndoPlan> {
   return {
     parties: [organisation],
     effects: [{ zh: `${shortName}恢复原名${names.shortName}。`, en: `${shortName} is called ${names.shortName} again.` }],
-    blockers: compactMessages(await findLaterBlocker(request, isLater), await findSiblingNameBlocker(ctx, parentId, id, names.shortName)),
+    blockers: compactMessages(await findLaterBlocker(request, isLater), await findNameBlocker(ctx, parentId, id, names.shortName)),
     async apply() {
       await ctx.query(update('organisations.organisation', { id }, { ...names, ...toPinyin(names.shortName) }))
       await undoRename(ctx, id, document.effectiveOn)
@@ -82,7 +93,7 @@ async function planMoveUndo(request: UndoContext): Promise<UndoPlan> {
     blockers: compactMessages(
       await findLaterBlocker(request, changesPlaceOf(organisation, parent)),
       findParentKindProblem(organisation.kind, parent.kind),
-      await findSiblingNameBlocker(ctx, parent.id, id, shortName),
+      await findNameBlocker(ctx, parent.id, id, shortName),
     ),
     async apply() {
       await adjustAncestorCounts(ctx, oldPath, -(below + 1), -1)
@@ -109,7 +120,7 @@ async function planEndUndo(request: UndoContext, intoId?: string): Promise<UndoP
     ],
     blockers: compactMessages(
       await findLaterBlocker(request, changesPlaceOf(...parties)),
-      await findSiblingNameBlocker(ctx, parentId, id, shortName),
+      await findNameBlocker(ctx, parentId, id, shortName),
     ),
     apply: () => reopenOrganisation(ctx, organisation, document.effectiveOn),
   }
@@ -183,8 +194,8 @@ async function planTermUndo(request: UndoContext, { term: { seq } }: ChangeOf<'T
     parties: [organisation],
     effects: [
       {
-        zh: `${shortName}的届次和班子恢复到${day.zh}之前，相应岗位随之调整。`,
-        en: `The term and seats of ${shortName} return to what they were before ${day.en}, and so do their roles.`,
+        zh: `${shortName}的届次和班子恢复到${day.zh}之前，此后去世或转出的除外；相应岗位随之调整。`,
+        en: `The term and seats of ${shortName} return to what they were before ${day.en}, and so do their roles, except for members who have died or left.`,
       },
     ],
     blockers: compactMessages(
@@ -198,6 +209,7 @@ async function planTermUndo(request: UndoContext, { term: { seq } }: ChangeOf<'T
       await ctx.query(sql`delete from organisations.term where organisation_id = ${organisationId} and seq = ${seq}`)
       if (replaced.term !== undefined)
         await ctx.query(put('organisations.term', ['organisationId', 'seq'], { organisationId, ...replaced.term }))
+      await endSeatsOfDeparted(ctx, organisation)
       emitOrganisationEvent(ctx, 'termSet', organisation, { effectiveOn: document.effectiveOn })
     },
   }

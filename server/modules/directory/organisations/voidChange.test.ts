@@ -23,6 +23,7 @@ import { smallTree } from '../../../test/harness/tree.ts'
 import { carryOutChange } from './change.ts'
 import { getDemoActor } from './demo/actor.ts'
 import { findNode } from './nodes.ts'
+import { seatsOf } from './terms.ts'
 
 type Change = BodyIn<typeof putChange>['change']
 
@@ -36,7 +37,7 @@ let approver: Person
 beforeAll(async () => {
   testApp = await createTestApp([
     ...smallTree,
-    ...['邻镇党委', '锁镇党委'].map((name) => ({ name, kind: 'GRASSROOTS_COMMITTEE' as const, above: '甲县委', county })),
+    ...['邻镇党委', '锁镇党委', '另锁镇党委'].map((name) => ({ name, kind: 'GRASSROOTS_COMMITTEE' as const, above: '甲县委', county })),
     ...unusedNames.map((name) => ({ name, kind: 'BRANCH' as const, above: '甲镇党委', county })),
     ...['锁一党支部', '锁二党支部'].map((name) => ({ name, kind: 'BRANCH' as const, above: '锁镇党委', county })),
   ])
@@ -128,6 +129,7 @@ describe('a voided merger', () => {
     const merger = await enter(branch, { kind: 'MERGE', into: into.branch.id })
     expect((await fetchDuesLedger(into.secretary, into.branch)).money?.balance).toBe(3000)
     expect((await deskOf(into.secretary, into.organisationId).waiting()).join()).toContain('公开')
+    expect(await preview(merger), 'the successor has collected nothing').not.toContain('已收取')
     expect(await preview(merger)).toMatch(/视为从未合并.*2名党员视为一直在.*恢复1项班子职务.*工作岗位须重新授予/)
     expect((await department.refusal(voidChange, { params: merger.params, body: { reason: '选错了党组织' } })).code).toBe(
       'AGREEMENT_NEEDED',
@@ -192,6 +194,9 @@ describe('a voided merger', () => {
     const { id: entryId } = await addDuesEntry(into.secretary, into.branch, { kind: 'REMITTED', fen: 3000 })
     expect(await preview(merger)).toContain('请党费管理员先冲销')
     await addDuesEntry(into.secretary, into.branch, { kind: 'REVERSAL', entryId, note: '合并有误' })
+    const [paid] = await collectDues(into.secretary, into.branch, [memberId])
+    expect(await preview(merger)).toContain('已收取和一生的党费')
+    await addDuesEntry(into.secretary, into.branch, { kind: 'REVERSAL', entryId: paid?.entryId ?? '', note: '合并有误' })
     const second = await enter(into.branch, { kind: 'MERGE', into: last.branch.id }, today)
     expect(await preview(merger)).toContain(second.body.documentNo)
     await undo(second)
@@ -263,6 +268,44 @@ test('a voided move or rename leaves the tree and its history as they were, in e
   expect((await fetchYearBalance(department, testApp.node('邻镇党委'), 2026)).end).toBe(0)
 })
 
+test('a voided move leaves the wrong township’s locked year as it was, and the next year makes up the difference', async () => {
+  const { branch } = await addBranch(['和一生', '和二生'])
+  const town = testApp.node('另锁镇党委')
+  const move = await enter(branch, { kind: 'MOVE', newParentId: town.id })
+  await lockYear(await testApp.signIn('COMMITTEE_ADMIN', town), town, 2026)
+  const locked = await fetchYearBalance(department, town, 2026)
+  await undo(move)
+  expect([locked.end, await fetchYearBalance(department, town, 2026)]).toEqual([2, locked])
+  expect(await fetchYearBalance(department, town, 2027)).toMatchObject({ beginning: 2, changes: -2, end: 0, unexplained: 0 })
+})
+
+test('a move cannot be voided while the wrong superior has the branch’s dues', async () => {
+  const { branch, secretary, memberIds } = await addBranch(['和一生'])
+  await appointDuesClerks(secretary, branch)
+  await assessDues(secretary, branch, memberIds[0] ?? '', { fen: 200_000, from: '2026-12' })
+  await collectDues(secretary, branch, memberIds, { until: '2026-12' })
+  await addDuesEntry(secretary, branch, { kind: 'REMITTED', fen: 1000 })
+  const move = await enter(branch, { kind: 'MOVE', newParentId: testApp.node('邻镇党委').id })
+  expect(await preview(move)).toContain('视为一直隶属于甲镇党委')
+  await collectDues(secretary, branch, memberIds, { until: '2027-01' })
+  const { id: entryId } = await addDuesEntry(secretary, branch, { kind: 'REMITTED', fen: 1000 })
+  expect(await preview(move)).toContain('此后已向邻镇党委转交党费')
+  await addDuesEntry(secretary, branch, { kind: 'REVERSAL', entryId, note: '改隶有误' })
+  await undo(move)
+})
+
+test('a voided term does not put a secretary who has died since back in office', async () => {
+  const office = await addBranch(['和一生', '和二生'])
+  const { branch, memberIds } = office
+  const [firstId = '', secondId = ''] = memberIds
+  await enter(branch, termOf(firstId), '2026-01-01')
+  const wrong = await enter(branch, termOf(secondId, 2))
+  await recordStatusChange(office, { memberId: firstId, name: '和一生' }, 'DIED', { on: '2027-01-05' })
+  await undo(wrong)
+  const listSeats = (day: string) => testApp.inside(async (ctx) => (await seatsOf(ctx, [branch.id], day)).map(({ name }) => name))
+  expect([await listSeats('2027-01-04'), await listSeats('2027-01-05')]).toEqual([['和一生'], []])
+})
+
 test('a voided dissolution restores the branch, unless its name has been taken', async () => {
   const { branch, committee } = await addBranch()
   const before = await readRecords()
@@ -277,7 +320,7 @@ test('a voided dissolution restores the branch, unless its name has been taken',
     organisationKind: 'BRANCH',
     sector: 'RURAL',
   })
-  expect(await preview(dissolution)).toContain(`同一上级已下设${branch.name}`)
+  expect(await preview(dissolution)).toContain(`同一上级此后另设了${branch.name}`)
   await undo(founding)
   await undo(dissolution)
   expect(await readRecords(newId)).toEqual(before)

@@ -1,6 +1,6 @@
 /** SQL for the counted rows (`line`). A figure is the sum of its rows and its name list shows the same rows, so the two always agree. */
 import { listMinorityCodes } from '#contract/codes'
-import { selectPastAndPresentSubtreeIds, organisationsOf } from '#modules/directory/organisations'
+import { selectRecordedSubtreeIds, organisationsOf } from '#modules/directory/organisations'
 import { type Node, type RawBuilder, sql } from '#platform'
 import { ageBandOf, yearEnd } from '#rules'
 
@@ -11,7 +11,7 @@ type NodeRef = Pick<Node, 'id' | 'path' | 'county'>
  * county instead, which avoids traversing a whole province.
  */
 export const relatedOrganisationIds = (node: NodeRef, county: string | null = null): RawBuilder<unknown> =>
-  county === null ? selectPastAndPresentSubtreeIds(node.id) : sql`select organisation_id as id from (${organisationsOf(county)}) o`
+  county === null ? selectRecordedSubtreeIds(node.id) : sql`select organisation_id as id from (${organisationsOf(county)}) o`
 
 /**
  * Builds SQL for organisations at the end of a year, from the snapshot if there is one, otherwise from the records. `stood` is the path:

@@ -45,7 +45,9 @@ async function renameBranches(ctx: Context, services: Services): Promise<void> {
     await clerk.run(on, (past) => applyChangeDocument(past, branch, crypto.randomUUID(), document))
     const change = { kind: 'EXCEPTION' as const, ruleId: 'ORG-BRANCH-MAX', reason: '党员居住集中，暂不分设', until: null }
     const mistake = { ...document, documentNo: document.documentNo.replace('党发', '党复'), note: '', change }
-    await clerk.run(on, async (past) => {
+    const [parent = branch] = await findNodes(ctx, [branch.parentId ?? id])
+    const superior = await getDemoActor(ctx, services, parent, 'COMMITTEE_ADMIN')
+    await superior.run(on, async (past) => {
       const { id: changeId } = await applyChangeDocument(past, branch, crypto.randomUUID(), mistake)
       await voidChangeDocument(past, services, branch, changeId, '批复的是邻村党支部，录入时选错')
     })
