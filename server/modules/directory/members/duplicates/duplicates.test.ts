@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getCase, getMyCase, openCase } from '#contract/core/cases'
 import { listMemberChanges } from '#contract/directory/memberChanges'
 import { listMemberMerges, mergeMembers, previewMemberMerge, undoMemberMerge } from '#contract/directory/memberMerges'
-import { getMember, listMembers, putMember } from '#contract/directory/members'
+import { getMember, listMembers, putMember, transferMember } from '#contract/directory/members'
 import { decideEnrolments, enrolMembers } from '#contract/education/classes'
 import { putAttendance } from '#contract/party-life/attendance'
 import { getGathering, listMyGatherings, notifyGathering, putGathering, startGathering } from '#contract/party-life/meetings'
@@ -35,7 +35,7 @@ let department: Person
 let branchCount = 0
 
 beforeAll(async () => {
-  const branches = Array.from({ length: 24 }, (_, n) => ({
+  const branches = Array.from({ length: 26 }, (_, n) => ({
     name: `第${n}支部`,
     kind: 'BRANCH' as const,
     above: '甲镇党委',
@@ -305,6 +305,19 @@ test('an undo is refused while another record has the duplicate’s identity num
   expect(await office.secretary.refusal(undoMemberMerge, { params, body: { reason: '确为两人' } })).toMatchObject({
     code: 'IDENTITY_NUMBER_TAKEN',
   })
+})
+
+test('an undo after the duplicate’s record was moved asks for the move back, and then succeeds', async () => {
+  const [pair, other] = [await createPair(), await createOffice()]
+  const params = { organisationId: pair.committee.id, memberId: pair.duplicateId }
+  const moveTo = ({ branch }: BranchOffice) => admin.call(transferMember, { params, body: { branchId: branch.id, since: '2027-03-01' } })
+  await pair.merge()
+  await moveTo(other)
+  const request = { params: { ...pair.request.params, organisationId: pair.committee.id }, body: { reason: '确为两人' } }
+  await expect(admin.call(undoMemberMerge, request)).rejects.toThrow(`转回${pair.branch.name}`)
+  await moveTo(pair)
+  await pair.undo()
+  expect(await admin.call(getMember, { params })).toMatchObject({ stage: 'FULL', organisationId: pair.branch.id })
 })
 
 test('open meetings and an open review count one person, and both again after the undo', async () => {

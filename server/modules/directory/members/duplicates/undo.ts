@@ -1,6 +1,7 @@
 /** Undoes a merge: registers the duplicate again as it was, and gives back the rows that the merge moved. */
 import { randomUUID } from 'node:crypto'
 import { undoMemberMerge, undoMergeEffect } from '#contract/directory/memberMerges'
+import { findNode } from '#modules/directory/organisations'
 import {
   addJob,
   type Context,
@@ -74,6 +75,13 @@ export async function undoDuplicateMerge(
       'WRONG_STATE',
       '此后还合并过其他记录，请先撤销最近一次合并。',
       'Another record was merged since. Undo the latest merge first.',
+    )
+  const branch = await findNode(ctx, merge.replaced.organisationId)
+  if (duplicate.formerSealed !== null && branch?.ended === false && branch.id !== duplicate.home.id)
+    throw domainError(
+      'WRONG_STATE',
+      `被合并的记录已转至${duplicate.home.name}。请上级党组织先将其转回${branch.name}，再撤销合并。`,
+      `The merged record was moved to ${duplicate.home.name}. The superior organisation must move it back to ${branch.name} first.`,
     )
   if (duplicate.formerSealed === null || duplicate.home.ended || duplicate.home.id !== merge.replaced.organisationId)
     throw domainError(
