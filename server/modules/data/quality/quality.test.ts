@@ -2,10 +2,12 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { confirmRecord, getQualitySummary, listFindings } from '#contract/data/quality'
 import { putMember } from '#contract/directory/members'
+import { putRegistration } from '#contract/party-life/floating'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listMyTasks } from '#contract/portal/tasks'
 import { setClock, sql } from '#platform'
 import { createTestApp, type Person, type TestApp } from '#test-app'
+import { departureBody } from '../../../test/drivers/floating.ts'
 import { memberBody } from '../../../test/drivers/membership.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 
@@ -95,4 +97,32 @@ test('another branch sees none of the findings, and reading them is audited', as
       ctx.query(sql`select from platform.audit where operation = 'quality.listFindings' and account_id = ${neighbour.accountId}`),
     ),
   ).toHaveLength(1)
+})
+
+test('a date before birth or joining, or a departure years ahead, is stored and reported', async () => {
+  const before = await open()
+  await register('甲村党支部', { name: '生前入', branchSince: '1970-01-01' })
+  await register('甲村党支部', { name: '党前入', branchSince: '1995-01-01' })
+  await register('甲村党支部', { name: '党前失', contact: 'LOST_CONTACT', lostContactSince: '1995-01-01' })
+  const organisationId = testApp.node('甲村党支部').id
+  for (const [name, outOn] of [
+    ['远期出', '2062-01-01'],
+    ['近期出', '2026-08-01'],
+  ] as const) {
+    const memberId = randomUUID()
+    await secretary.call(putMember, {
+      params: { organisationId, memberId },
+      body: memberBody({ name, address: '一组', landline: '0873-5221234' }),
+    })
+    await secretary.call(putRegistration, {
+      params: { organisationId, registrationId: randomUUID() },
+      body: departureBody(memberId, { outOn }),
+    })
+  }
+  expect((await open()).filter((finding) => !before.includes(finding))).toEqual([
+    'floating.distantDeparture 远期出',
+    'members.inBranchBeforeJoining 党前入',
+    'members.inBranchBeforeJoining 生前入',
+    'members.lostBeforeJoining 党前失',
+  ])
 })

@@ -1,6 +1,7 @@
 /** Data quality rules for member records. They find what validation must let through, because it is rare but possible. */
 import { type QualityRule, type RawBuilder, sql } from '#platform'
 import { ledgerRules } from './corrections/quality.ts'
+import { isAssumedRegistrationSql } from './ledger.ts'
 import { isOnRoster } from './roster.ts'
 
 /** Builds a rule from a condition on member `m`, who is on a roster now. */
@@ -17,6 +18,17 @@ const memberRule = (rule: Pick<QualityRule, 'key' | 'kind' | 'label' | 'remedy'>
 const hasTwin = sql`exists (
   select from (select * from members.member where plain = m.plain and born_on = m.born_on offset 0) t
   where t.county = m.county and t.id <> m.id and t.left_on is null and t.membership = 'NORMAL')`
+
+/**
+ * The stay in the current branch began before birth, or before the member joined. An applicant belongs to the branch before admission, and
+ * an import assumes 31 December. Month-only dates are stored as the first of the month, so months are compared.
+ */
+const hasImpossibleBranchSince = sql`exists (
+  select from members.affiliation a where a.county = m.county and a.member_id = m.id and a.organisation_id = m.organisation_id
+    and a.valid_from < date_trunc('month', m.joined_on) and a.valid_from is distinct from a.valid_to
+    and (a.valid_from < date_trunc('month', m.born_on) or (m.earlier_stages = '[]' and not exists (
+      select from members.change c where c.county = m.county and c.member_id = m.id
+        and (c.kind = 'ADMITTED' or (${isAssumedRegistrationSql} and c.on_day = a.valid_from))))))`
 
 export const qualityRules: readonly QualityRule[] = [
   memberRule(
@@ -46,6 +58,27 @@ export const qualityRules: readonly QualityRule[] = [
     },
     // Source: 党章 1. Month-only dates are stored as the first of the month, so months are compared.
     sql`date_trunc('month', m.joined_on) < date_trunc('month', m.born_on + interval '18 years')`,
+  ),
+  memberRule(
+    {
+      key: 'members.inBranchBeforeJoining',
+      kind: 'CONTRADICTORY',
+      label: { zh: '进入当前党支部日期早于入党或出生日期', en: 'In the branch before joining the Party, or before birth' },
+      remedy: {
+        zh: '请对照档案核对进入当前党支部日期和入党日期。',
+        en: 'Check the dates of joining the branch and the Party against the file.',
+      },
+    },
+    hasImpossibleBranchSince,
+  ),
+  memberRule(
+    {
+      key: 'members.lostBeforeJoining',
+      kind: 'CONTRADICTORY',
+      label: { zh: '失去联系日期早于入党日期', en: 'Out of contact before joining' },
+      remedy: { zh: '请核对失去联系日期和入党日期。', en: 'Check the dates of losing contact and joining.' },
+    },
+    sql`m.lost_contact_since < date_trunc('month', m.joined_on)`,
   ),
   memberRule(
     {

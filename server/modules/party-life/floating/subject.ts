@@ -156,6 +156,17 @@ export const qualityRules: readonly QualityRule[] = [
     link: (nodeId, memberId) => `/o/${nodeId}/members?member=${nodeId}~${memberId}`,
   },
   {
+    key: 'floating.distantDeparture',
+    kind: 'CONTRADICTORY',
+    label: { zh: '外出日期在一年以后', en: 'Departure more than a year ahead' },
+    remedy: { zh: '请核对年份，修改外出日期。', en: 'Check the year, and change the departure date.' },
+    listens,
+    findings: (nodes) => sql`
+      select r.organisation_id as node_id, r.id as record_id, r.name from floating.registration r
+      where (r.county, r.organisation_id) in (${nodes}) and not ${isAbsenceOver} and r.out_on > platform.today() + interval '1 year'`,
+    link: (nodeId, registrationId) => `/o/${nodeId}/floating?side=OUT&id=${registrationId}`,
+  },
+  {
     key: 'floating.overdueReturn',
     kind: 'STALE',
     label: { zh: '预计返回日期已过三个月', en: 'Expected back more than three months ago' },
