@@ -243,6 +243,29 @@ async function notifyTransfer(
 }
 
 /**
+ * Checks a transfer that is dated before the member's first recorded day in the branch (`came`). If that day is only assumed, the limit is
+ * the joining date or a later entry.
+ * @throws DomainError DATES_DISAGREE, which names the earliest possible day
+ */
+async function assertMovableBefore(
+  ctx: Context,
+  from: Node,
+  { memberId, joinedOn, came }: { memberId: string; joinedOn: string | null; came: string },
+  since: string,
+): Promise<void> {
+  const entries = await listLedgerEntries(ctx, [from.county], memberId)
+  const findConflict = (on: string) => findDayConflict(entries, { kind: 'move', on, joinedOn })
+  const isAssumed = entries.some((entry) => entry.isAssumed)
+  if (isAssumed && findConflict(since) === undefined) return
+  const limit = isAssumed ? findConflict(joinedOn ?? since)?.on : came
+  const [zh, en] =
+    limit === undefined
+      ? [`不得早于入党日期（${joinedOn}）`, `the member did not join the Party until ${joinedOn}`]
+      : [`不得早于党员转入${from.name}的日期（${limit}）`, `the member did not join ${from.name} until ${limit}`]
+  throw validationError('DATES_DISAGREE', 'body.since', zh, en)
+}
+
+/**
  * Transfers one member, for a caller above both branches. Idempotent; sent again with another day, it corrects the day.
  * @returns the member's new branch
  * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE, DATES_DISAGREE, WRONG_STATE
@@ -269,15 +292,7 @@ export async function transferOne(
   if (!holdsMembers(to.kind)) throw noDirectMembersError(to.name)
   if (to.ended) throw new DomainError('ENDED')
   if (since > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.since', '日期不能晚于今天', 'the date cannot be in the future')
-  const entries = await listLedgerEntries(ctx, [from.county], memberId)
-  const isPossible = entries.some(({ isAssumed }) => isAssumed) && !findDayConflict(entries, { kind: 'move', on: since, ...member })
-  if (member.came !== null && since < member.came && !isPossible)
-    throw validationError(
-      'DATES_DISAGREE',
-      'body.since',
-      `不得早于党员转入${from.name}的日期（${member.came}）`,
-      `the member did not join ${from.name} until ${member.came}`,
-    )
+  if (member.came !== null && since < member.came) await assertMovableBefore(ctx, from, { ...member, memberId, came: member.came }, since)
   await assertNoPendingDecision(ctx, from, memberId)
   await transferMembersToBranch(ctx, from, to, [memberId], { on: since })
   ctx.audit({ operation: 'members.transferMember', county: from.county, subjectId: memberId, rows: 1 })
