@@ -7,6 +7,7 @@ import { keepUntilSuccessor, listLastApproverPosts } from './deceasedApprovers.t
 import { setAffiliation, correctBranchSince } from './affiliation.ts'
 import { checkDates } from './dates.ts'
 import { fitDay } from './departureDay.ts'
+import { voidLaterSuspension } from './laterSuspension.ts'
 import { type MemberLedgerEntry, recordMemberChange, recordStageEnd, undoStageEnd } from './ledger.ts'
 import { lockMemberStatus, type MemberStatus as OnFile } from './currentStatus.ts'
 import {
@@ -124,8 +125,9 @@ export async function applyStatusChange(
   const keptPosts = kind === 'DIED' ? await listLastApproverPosts(ctx, services, person.posts) : []
   if (gain < 0) assertNoProtectedPost(ctx, branch, { ...person, posts: person.posts.filter((post) => !keptPosts.includes(post)) })
   await agree?.(person)
-  const stay = { county, memberId, organisationId: branch.id }
-  const isEnd = hasActiveRecord(before) && !hasActiveRecord(after)
+  const suspension = isSuspended(before) && after.stage === 'FORMER' ? await voidLaterSuspension(ctx, county, memberId, on) : undefined
+  const stay = { county, memberId, organisationId: suspension?.organisationId ?? branch.id }
+  const isEnd = suspension !== undefined || (hasActiveRecord(before) && !hasActiveRecord(after))
   const fitted =
     isEnd || gain !== 0 ? await fitDay(ctx, stay, { kind: gain > 0 ? 'arrival' : 'end', on, joinedOn: before.joinedOn }) : undefined
   const { on: day = on, organisationId = branch.id, registration } = fitted ?? {}
@@ -135,7 +137,7 @@ export async function applyStatusChange(
   await saveStatus(ctx, branch, memberId, after)
   await recordStageEnd(ctx, { county, memberId, on: day }, before.stage, after.stage)
   if (kind === 'ADMITTED') await backdateAffiliation(ctx, branch, memberId, day)
-  else if (hasActiveRecord(after) !== hasActiveRecord(before))
+  else if (isEnd || hasActiveRecord(after) !== hasActiveRecord(before))
     await setAffiliation(ctx, county, memberId, hasActiveRecord(after) ? { organisationId: branch.id, groupId: null } : null, day)
   if (gain !== 0)
     await withEndedOfficesRecorded(ctx, [memberId], branch.path, async () => {
@@ -143,8 +145,8 @@ export async function applyStatusChange(
       for (const post of keptPosts) await keepUntilSuccessor(ctx, services, post)
     })
   const status = Object.fromEntries(standingItems.flatMap((item) => (before[item] === after[item] ? [] : [[item, before[item]]])))
-  const entry = { county, memberId, organisationId, on: day, kind, gain, paper, caseId }
-  await recordMemberChange(ctx, { ...entry, replaced: { status, registration }, enteredOn: day === on ? null : on })
+  const entry = { county, memberId, organisationId, on: day, kind, gain: suspension?.gain ?? gain, paper, caseId }
+  await recordMemberChange(ctx, { ...entry, replaced: { status, registration, suspension }, enteredOn: day === on ? null : on })
   if (kind === 'DIED') await recordMemberDeath(ctx, county, memberId)
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }

@@ -21,14 +21,25 @@ const changesRoster = ({ gain, kind }: StoredEntry): boolean => gain !== 0 || ki
 const isNeedlessMove = (entry: StoredEntry, entries: readonly StoredEntry[]): boolean =>
   isRestructuring(entry) && entries.some((other) => other.organisationId === entry.otherId && other.county === entry.county)
 
+/** Finds the suspension that is in force, if it began after this day. A status correction can be one. */
+export function findLaterSuspension(entries: readonly StoredEntry[], on: string): StoredEntry | undefined {
+  const last = entries.findLast(changesRoster)
+  return (last?.kind === 'SUSPENDED' || last?.kind === 'CORRECTED_OUT') && last.on > on ? last : undefined
+}
+
 /**
  * Finds the last entry that makes a day impossible. A registration without a stated day is no obstacle to a departure, and neither is a
- * later merger or split to the end of a membership.
+ * later merger, split or suspension to the end of a membership.
  * @param entries the member's entries in one county
  */
 export function findDayConflict(entries: readonly StoredEntry[], { kind, on, joinedOn }: DatedChange): StoredEntry | undefined {
+  const suspension = kind === 'end' ? findLaterSuspension(entries, on) : undefined
+  const isAssumed = (entry: StoredEntry) =>
+    entry.isAssumed || (entry.kind === 'REGISTERED' && suspension?.replaced?.registration !== undefined)
   const givesWay = (entry: StoredEntry) =>
-    entry.isAssumed ? kind !== 'arrival' && on >= (joinedOn ?? '') : kind === 'end' && isNeedlessMove(entry, entries)
+    isAssumed(entry)
+      ? kind !== 'arrival' && on >= (joinedOn ?? '')
+      : kind === 'end' && (entry === suspension || isNeedlessMove(entry, entries))
   return entries
     .filter((entry) => changesRoster(entry) && entry.on > on && !givesWay(entry))
     .toSorted((a, b) => a.on.localeCompare(b.on))

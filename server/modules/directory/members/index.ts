@@ -45,7 +45,8 @@ export { correctIdentityNumber, listUnlistedMembers, recordArrivals, type Unlist
 export { phoneChangeHook, type PhoneChangeHooks } from './phoneChanges.ts'
 export { listJoinDates } from './joinDates.ts'
 export { listLedgerEntries, recordMemberChange, type StoredEntry as MemberLedgerEntry } from './ledger.ts'
-export { describeDayConflict, findDayConflict } from './departureDay.ts'
+export { describeDayConflict, findDayConflict, findLaterSuspension } from './departureDay.ts'
+export { findOrderConflict } from './statusOrder.ts'
 export { type IssuedDocument, wrongDocumentsHook } from './corrections/documents.ts'
 export { registrationObstacleHook, type SourceCase, sourceCaseHook, wrongBranchRecordsHook } from './corrections/plan.ts'
 export {

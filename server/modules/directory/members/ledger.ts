@@ -16,6 +16,10 @@ export interface ReplacedValues {
   status?: Partial<StatusValues>
   groupId?: string | null
   registration?: AssumedRegistration | undefined
+  /** The later suspension that this end of a membership voided. */
+  suspension?: StoredEntry | undefined
+  /** Set on a transfer that has the day of a correction, because the day on which the record moved is not stored. */
+  isDayUnknown?: true | undefined
 }
 
 export interface MemberLedgerEntry {
@@ -47,6 +51,9 @@ export interface StoredEntry extends Required<MemberLedgerEntry> {
 
 /** The papers of the transfers that a merger or a split makes. */
 export const restructuringPapers = { merged: '党组织合并', split: '党组织拆分' } as const
+
+/** The paper of the entries that a floating registration makes. */
+export const floatingPaper = '流动党员登记'
 
 /** Checks whether a merger or a split made this transfer. */
 export const isRestructuring = ({ paper = '' }: Pick<MemberLedgerEntry, 'paper'>): boolean =>
@@ -100,17 +107,26 @@ export async function voidLedgerEntries(ctx: Context, entries: readonly StoredEn
 export async function amendLedgerEntry(
   ctx: Context,
   entry: StoredEntry,
-  { on, organisationId, replaced }: Pick<StoredEntry, 'on' | 'organisationId' | 'replaced'>,
+  { on, organisationId, gain, replaced }: Pick<StoredEntry, 'on' | 'organisationId' | 'gain' | 'replaced'>,
   voiding: Voiding,
 ): Promise<void> {
-  // A locked year knows entries by id. One that leaves its year or branch gets a new id, so that the open year adjusts for both.
-  const keepsId = organisationId === entry.organisationId && on.slice(0, 4) === entry.on.slice(0, 4)
+  // A locked year knows entries by id. One that counts differently gets a new id, so that the open year adjusts for both forms.
+  const keepsId = organisationId === entry.organisationId && gain === entry.gain && on.slice(0, 4) === entry.on.slice(0, 4)
   const [id, copyId] = keepsId ? [entry.id, randomUUID()] : [randomUUID(), entry.id]
   await copyToHistory(ctx, entry, copyId, voiding, on)
   await ctx.query(sql`
-    update members.change set id = ${id}, on_day = ${on}, organisation_id = ${organisationId}, entered_on = null, place = default,
-      replaced = ${replaced === null ? null : JSON.stringify(replaced)}::jsonb
+    update members.change set id = ${id}, on_day = ${on}, organisation_id = ${organisationId}, gain = ${gain}, entered_on = null,
+      place = default, replaced = ${replaced === null ? null : JSON.stringify(replaced)}::jsonb
     where county = ${entry.county} and id = ${entry.id}`)
+}
+
+/** Enters a voided entry again. It gets a new id, because a locked year may have counted the old one as voided. */
+export async function restoreLedgerEntry(ctx: Context, entry: StoredEntry): Promise<void> {
+  const { county, memberId, organisationId, on, kind, gain, otherId, paper, caseId, replaced, enteredOn, recordedAt } = entry
+  await ctx.query(sql`
+    insert into members.change (county, member_id, organisation_id, on_day, kind, gain, other_id, paper, case_id, replaced, entered_on, recorded_at)
+    values (${county}, ${memberId}, ${organisationId}, ${on}, ${kind}, ${gain}, ${otherId}, ${paper}, ${caseId},
+      ${replaced === null ? null : JSON.stringify(replaced)}::jsonb, ${enteredOn}, ${recordedAt})`)
 }
 
 /** Appends a ledger row. Does not update the member's record. */

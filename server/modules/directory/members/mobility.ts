@@ -1,7 +1,7 @@
 /** Member data for the floating-member module: summaries for a registration, and the status fields that a registration updates. */
 import { type Context, type Node, Scope, sql } from '#platform'
 import { dayOf } from '#rules'
-import { recordMemberChange } from './ledger.ts'
+import { floatingPaper, recordMemberChange } from './ledger.ts'
 import { recountBranch } from './tallies.ts'
 
 export interface MemberSummary {
@@ -57,7 +57,7 @@ export async function syncMobilityStatus(
     returning organisation_id, path`)
   if (branch === undefined) return
   if ((wasLost === undefined) !== (lostSince === null)) {
-    const change = { county, memberId, organisationId: branch.organisationId, gain: 0, paper: '流动党员登记' }
+    const change = { county, memberId, organisationId: branch.organisationId, gain: 0, paper: floatingPaper }
     await recordMemberChange(ctx, { ...change, kind: lostSince === null ? 'FOUND' : 'LOST_CONTACT', on: lostSince ?? dayOf(ctx.now) })
   }
   await recountBranch(ctx, county, branch.organisationId, branch.path)

@@ -7,7 +7,9 @@ import { findLastAttendanceDay } from '#modules/party-life/meetings'
 import {
   describeDayConflict,
   findDayConflict,
+  findLaterSuspension,
   findMemberStatus,
+  findOrderConflict,
   isDecisionApplicable,
   changeMemberStatus,
   type Decision,
@@ -22,6 +24,7 @@ import {
   addMonths,
   type Deadline,
   formatDay,
+  formatDayWithYear,
   dayOf,
   droppedOutFrom,
   earliestRemovalDay,
@@ -152,6 +155,42 @@ async function listLaterAttendanceWarnings(ctx: Context, { county, life: { answe
   ]
 }
 
+/** Checks whether a change ends the membership on an entered day. */
+const isDatedEnd = (what: unknown): boolean => what === 'DIED' || what === 'OTHER_END'
+
+/** Finds the entry that must come before a change but has a later day, and words the conflict. */
+async function findStatusOrderConflict(ctx: Context, county: string, answers: Answers): Promise<LocalizedText | undefined> {
+  const [kind, { on }, { memberId, name }] = [kindOf(String(answers['what'])), answers, memberIn(answers)]
+  if (kind === 'RIGHTS_REST' || typeof on !== 'string') return undefined
+  // An end voids a later suspension, and `findEndDayConflict` reports an earlier one.
+  const entries = (await listLedgerEntries(ctx, [county], memberId)).filter((entry) => entry.kind !== 'SUSPENDED')
+  const conflict = findOrderConflict(entries, kind, on)
+  return conflict && describeDayConflict(name, conflict)
+}
+
+/** Warns the approver of an end that is dated before other status changes. The mistake may be in those, so the end stays recordable. */
+async function listLaterChangeWarnings(ctx: Context, { county, life }: CaseDetail): Promise<LocalizedText[]> {
+  const { answers } = life
+  if (!isDatedEnd(answers['what']) || getCaseState(life) !== 'ASKED') return []
+  const warnings: LocalizedText[] = []
+  const conflict = await findStatusOrderConflict(ctx, county, answers)
+  if (conflict !== undefined)
+    warnings.push({
+      zh: `${conflict.zh}。日期有误的，请支部撤回重报；该记录有误的，请在“变动记录”中撤销或更正。`,
+      en: `${conflict.en}. If the date is wrong, the branch should withdraw and resubmit. Otherwise, void or correct that entry under “Member changes”.`,
+    })
+  const suspension = findLaterSuspension(await listLedgerEntries(ctx, [county], memberIn(answers).memberId), String(answers['on']))
+  if (suspension === undefined) return warnings
+  const { zh, en } = formatDayWithYear(suspension.on)
+  return [
+    ...warnings,
+    {
+      zh: `所填日期早于${zh}的停止党籍记录，批准后该记录随之撤销。`,
+      en: `The date is before the suspension of ${en}, so an approval voids that suspension.`,
+    },
+  ]
+}
+
 /** Finds the entry that keeps a membership from ending on the entered day, and words the conflict. */
 async function findEndDayConflict(
   ctx: Context,
@@ -160,7 +199,7 @@ async function findEndDayConflict(
   answers: Answers,
 ): Promise<LocalizedText | undefined> {
   const { what, on } = answers
-  if ((what !== 'DIED' && what !== 'OTHER_END') || member.membership === 'SUSPENDED') return undefined
+  if (!isDatedEnd(what)) return undefined
   const entries = await listLedgerEntries(ctx, [county], member.memberId)
   const conflict = findDayConflict(entries, { kind: 'end', on: String(on), joinedOn: member.joinedOn })
   return conflict && describeDayConflict(member.name, conflict)
@@ -198,12 +237,18 @@ export const statusChangeHooks: Partial<StepHooks> = {
   ...voidedSuspensionHooks,
   isOffered,
   findCorrectionObstacle,
-  warnings: async (ctx, detail) => [...(await listDayWarnings(ctx, detail)), ...(await listLaterAttendanceWarnings(ctx, detail))],
+  warnings: async (ctx, detail) => [
+    ...(await listDayWarnings(ctx, detail)),
+    ...(await listLaterChangeWarnings(ctx, detail)),
+    ...(await listLaterAttendanceWarnings(ctx, detail)),
+  ],
   async opens(ctx, _services, { organisation, on, strictDates }, input) {
     const [member, county] = [await getMemberForNewCase(ctx, organisation, 'standing', input), organisation?.county ?? '']
     const first = validateChange(member, input, county, on)
     await assertNoLaterAttendance(ctx, county, member, input)
-    const conflict = strictDates === true ? await findEndDayConflict(ctx, county, member, input) : undefined
+    const findConflict = () =>
+      isDatedEnd(input['what']) ? findEndDayConflict(ctx, county, member, input) : findStatusOrderConflict(ctx, county, input)
+    const conflict = strictDates === true ? await findConflict() : undefined
     if (conflict !== undefined)
       throw validationError(
         'DATES_DISAGREE',

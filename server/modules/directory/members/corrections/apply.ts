@@ -26,7 +26,8 @@ import { deleteStay, endStay, moveStayStart, setAffiliation } from '../affiliati
 import { withTreeScope } from '../branchScope.ts'
 import { assertNoSecondRecord, memberCountDelta, saveStatus } from '../change.ts'
 import { fitDay } from '../departureDay.ts'
-import { amendLedgerEntry, recordStageEnd, undoStageEnd, type Voiding, voidLedgerEntries } from '../ledger.ts'
+import { restoreSuspension, voidLaterSuspension } from '../laterSuspension.ts'
+import { amendLedgerEntry, recordStageEnd, type StoredEntry, undoStageEnd, type Voiding, voidLedgerEntries } from '../ledger.ts'
 import { hasActiveRecord, loadMemberAccounts, syncMembershipPosts } from '../membership.ts'
 import { endBranchOffices } from '../offices.ts'
 import { encryptPersonalNumbers } from '../personalNumbers.ts'
@@ -34,7 +35,7 @@ import { recountBranch } from '../tallies.ts'
 import { entriesOf, isMove, matterOf } from './changes.ts'
 import { describeWrongDocuments } from './documents.ts'
 import { summarize } from './effects.ts'
-import type { Plan } from './plan.ts'
+import type { LaterSuspension, Plan } from './plan.ts'
 import { findLostGroupId, followRecord, restoreGroup, stayAt, undoDeparture } from './stays.ts'
 
 export interface Correction extends Voiding {
@@ -65,11 +66,16 @@ async function voidPair(ctx: Context, { member, change: { entry, arrival } }: Pl
   if (groupId !== undefined && hasActiveRecord(member)) await restoreGroup(ctx, entry, groupId)
 }
 
-async function voidStatusChange(
-  ctx: Context,
-  services: Services,
-  { member, change: { entry }, status, branch, home }: Plan,
-): Promise<void> {
+/** Continues the stay that the end of a membership cut short, until the suspension that it had voided. */
+async function returnToSuspension(ctx: Context, { member, change: { entry }, branch }: Plan, suspension: LaterSuspension): Promise<void> {
+  await undoDeparture(ctx, entry)
+  await followRecord(ctx, entry, branch, suspension.branch)
+  await restoreSuspension(ctx, suspension.entry, member.joinedOn)
+}
+
+async function voidStatusChange(ctx: Context, services: Services, plan: Plan): Promise<void> {
+  const { member, change, suspension, status, branch, home } = plan
+  const { entry } = change
   const { county, memberId } = member
   const after = { ...member, ...status }
   if (member.stage === 'FORMER' && after.stage !== 'FORMER') await assertNoSecondRecord(ctx, county, memberId)
@@ -79,6 +85,7 @@ async function voidStatusChange(
     await followRecord(ctx, entry, branch, home)
     await restoreGroup(ctx, member)
   }
+  if (suspension !== undefined) await returnToSuspension(ctx, plan, suspension)
   if (status.stage !== undefined) await undoStageEnd(ctx, member, status.stage)
   await saveStatus(ctx, home, memberId, after)
   if (memberCountDelta(member, after) !== 0)
@@ -122,25 +129,47 @@ async function amendMove(ctx: Context, { member, change }: Plan, on: string, voi
   const ownIds = entriesOf(change).map(({ id }) => id)
   const { registration } = await fitDay(ctx, entry, { kind: 'move', on, joinedOn: member.joinedOn }, ownIds)
   await endStay(ctx, entry, on)
-  await amendLedgerEntry(ctx, entry, { ...entry, on, replaced: { ...entry.replaced, registration } }, voiding)
+  await amendLedgerEntry(ctx, entry, { ...entry, on, replaced: { ...entry.replaced, registration, isDayUnknown: undefined } }, voiding)
   if (arrival === undefined) return
   await moveStayStart(ctx, arrival, arrival.on, on)
   await amendLedgerEntry(ctx, arrival, { ...arrival, on }, voiding)
 }
 
+/** The values of an entry that depend on its day. */
+type DayValues = Pick<StoredEntry, 'organisationId' | 'gain' | 'replaced'>
+
+/** Ends the member's open stay on the corrected day. */
+async function endStayOn(ctx: Context, { member, change, suspension }: Plan, branch: Node, on: string): Promise<DayValues> {
+  const { entry, earlierStatus } = change
+  const stay = stayAt(branch, member.memberId)
+  const { organisationId, registration } = await fitDay(ctx, stay, { kind: 'end', on, joinedOn: member.joinedOn }, [entry.id])
+  await setAffiliation(ctx, member.county, member.memberId, null, on)
+  const replaced = { status: earlierStatus, registration, suspension: suspension?.entry }
+  return { organisationId, gain: (suspension?.entry ?? entry).gain, replaced }
+}
+
+/** Moves the day on which a member left the roster. The new day can be on the other side of their suspension. */
+async function amendDeparture(ctx: Context, plan: Plan, on: string): Promise<DayValues> {
+  const { member, change, suspension, branch, home } = plan
+  if (suspension?.action === 'restore') {
+    await returnToSuspension(ctx, plan, suspension)
+    return { organisationId: home.id, gain: 0, replaced: { status: change.earlierStatus } }
+  }
+  if (suspension?.action === 'void') {
+    await voidLaterSuspension(ctx, suspension.entry.county, member.memberId, on)
+    return endStayOn(ctx, plan, suspension.branch, on)
+  }
+  await undoDeparture(ctx, change.entry)
+  return endStayOn(ctx, plan, await followRecord(ctx, change.entry, branch, suspension?.branch ?? home, on), on)
+}
+
 async function amendStatusChange(ctx: Context, plan: Plan, on: string, voiding: Voiding): Promise<void> {
-  const { member, change, status, branch, home } = plan
+  const { member, change, suspension, status, home } = plan
   const { entry, earlierStatus } = change
   const wasActive = hasActiveRecord({ ...member, ...earlierStatus })
-  const amended = { ...entry, on }
   if (!wasActive && hasActiveRecord(member)) await moveStayStart(ctx, entry, entry.on, on)
-  if (wasActive && !hasActiveRecord(member)) {
-    await undoDeparture(ctx, entry)
-    const stay = stayAt(await followRecord(ctx, entry, branch, home, on), member.memberId)
-    const { organisationId, registration } = await fitDay(ctx, stay, { kind: 'end', on, joinedOn: member.joinedOn }, [entry.id])
-    await setAffiliation(ctx, member.county, member.memberId, null, on)
-    Object.assign(amended, { organisationId, replaced: { status: earlierStatus, registration } })
-  }
+  const isDeparture = suspension !== undefined || (wasActive && !hasActiveRecord(member))
+  const amended = { ...entry, on, ...(isDeparture && (await amendDeparture(ctx, plan, on))) }
   if (earlierStatus.stage !== undefined) {
     await undoStageEnd(ctx, member, earlierStatus.stage)
     await recordStageEnd(ctx, { ...member, on }, earlierStatus.stage, member.stage)

@@ -78,7 +78,8 @@ function listWritten(change: Change): string[] {
 
 /** Checks whether `later` replaced values of `earlier`, or was decided because of it. A suspension rests on lost contact or a stay abroad. */
 export function restsOn(later: Change, earlier: Change): boolean {
-  const grounds = later.entry.kind === 'SUSPENDED' || later.entry.kind === 'REMOVED' ? ['contact', 'mobility'] : []
+  const { kind, replaced } = later.entry
+  const grounds = kind === 'SUSPENDED' || kind === 'REMOVED' || replaced?.suspension !== undefined ? ['contact', 'mobility'] : []
   return listWritten(earlier).some((item) => [...listWritten(later), ...grounds].includes(item))
 }
 
@@ -88,5 +89,7 @@ export function cancelsOut(earlier: Change, later: Change): boolean {
   if (isMove(earlier))
     return isMove(later) && other.paper === '' && other.otherId === one.organisationId && other.organisationId === one.otherId
   if (earlier.isRegistration) return other.kind === 'CORRECTED_OUT'
+  // Voiding an end that voided a suspension restores the suspension, so the member's status would not stay.
+  if (one.replaced?.suspension !== undefined) return false
   return one.gain < 0 && other.kind === 'CORRECTED_IN' && one.organisationId === other.organisationId
 }

@@ -47,7 +47,7 @@ let department: Person
 let branchCount = 0
 
 beforeAll(async () => {
-  const spareBranches = Array.from({ length: 50 }, (_, n) => ({
+  const spareBranches = Array.from({ length: 70 }, (_, n) => ({
     name: `第${n + 1}党支部`,
     kind: 'BRANCH' as const,
     above: '甲镇党委',
@@ -289,6 +289,97 @@ describe('a day', () => {
   })
 })
 
+describe('a death before a suspension', () => {
+  async function suspend(name: string, branchSince?: null) {
+    const office = await addBranch()
+    const added = await addMember(office, name, branchSince)
+    await recordStatusChange(office, added.member, 'LOST_CONTACT', { on: '2025-03-01' })
+    await recordStatusChange(office, added.member, 'SUSPENDED_LOST')
+    return { office, ...added }
+  }
+
+  test('counts on its day, and voiding it restores the suspension', async () => {
+    const { office, member, memberId } = await suspend('停前故')
+    const [changes, year] = [await listChanges(office, memberId), await readYear(office, 2027)]
+    const request = branchCaseRequest(office.branch, 'standing', { member, what: 'DIED', on: '2025-06-01', grounds: '已核实' })
+    const { id, warnings } = await office.secretary.call(openCase, { ...request, body: { ...request.body, strictDates: true } })
+    expect(warnings?.map(({ zh }) => zh)).toEqual([expect.stringContaining('2027年1月10日的停止党籍')])
+    await takeCaseStep(admin, office.committee, id, 'approve')
+    expect([await listRoster(office, '2025-05-31'), await listRoster(office, '2025-06-01')]).toEqual([['停前故'], []])
+    expect(await readYear(office, 2025)).toEqual({ end: 0, reasons: { DIED: -1 }, unexplained: 0 })
+    expect(await readYear(office, 2027)).toEqual({ end: 0, reasons: {}, unexplained: 0 })
+    expect((await preview(office, memberId, 'LOST_CONTACT')).obstacle?.zh).toContain('“去世”')
+    expect((await preview(office, memberId, 'DIED')).effects.map(({ zh }) => zh)).toContain('2027年1月10日的停止党籍记录随之恢复。')
+
+    await correctChange(office, memberId, 'DIED')
+    expect([await listChanges(office, memberId), await readYear(office, 2027)]).toEqual([changes, year])
+    expect([await listRoster(office, '2027-01-09'), await listRoster(office, today)]).toEqual([['停前故'], []])
+    expect(await read(office, memberId)).toMatchObject({ stage: 'FULL', membership: 'SUSPENDED' })
+    await correctChange(office, memberId, 'SUSPENDED')
+    expect(await listRoster(office, today)).toEqual(['停前故'])
+  })
+
+  test.each([undefined, null])('can be amended across the suspension in both directions (branchSince: %s)', async (branchSince) => {
+    const { office, member, memberId } = await suspend('跨停改', branchSince)
+    await recordDeath(office, member, today)
+    const readAll = () => Promise.all([listChanges(office, memberId), listRoster(office, '2027-01-09'), listRoster(office, today)])
+    const [before, year] = [await readAll(), await readYear(office, 2027)]
+    for (const on of ['2025-06-01', '2026-06-01']) await correctChange(office, memberId, 'DIED', { on })
+    expect([await listRoster(office, '2026-05-31'), await listRoster(office, '2026-06-01')]).toEqual([['跨停改'], []])
+    expect(await readYear(office, 2026)).toMatchObject({ end: 0, reasons: { DIED: -1 }, unexplained: 0 })
+    await correctChange(office, memberId, 'DIED', { on: today })
+    expect([await readAll(), await readYear(office, 2027)]).toEqual([before, year])
+  })
+})
+
+test('voiding a death after the record was moved names the added transfer, and reports its day until it is corrected', async () => {
+  const [from, to] = [await addBranch(), await addBranch()]
+  const { member, memberId } = await addMember(from, '故后转')
+  await recordDeath(from, member, '2026-10-10')
+  await move(memberId, to, '2026-11-01')
+  expect((await preview(to, memberId, 'DIED')).effects.map(({ zh }) => zh).join()).toMatch(
+    new RegExp(`补记2027年1月10日由.*${from.branch.name}转至.*${to.branch.name}.*更正日期`),
+  )
+  await correctChange(to, memberId, 'DIED')
+  expect(await listFindingNames(to, 'members.replacedDay')).toEqual(['故后转'])
+  await correctChange(to, memberId, 'MOVED_IN', { on: '2026-11-01' })
+  expect([await listRoster(from, '2026-10-31'), await listRoster(to, '2026-11-01')]).toEqual([['故后转'], ['故后转']])
+  expect(await listFindingNames(to, 'members.replacedDay')).toEqual([])
+})
+
+test.each([
+  ['FOUND', ['LOST_CONTACT']],
+  ['BACK', ['ABROAD']],
+  ['ABROAD', ['ABROAD', 'BACK']],
+  ['DIED', ['LOST_CONTACT', 'FOUND']],
+])('%s dated before the last of %j is objected to, and reported until its day is corrected', async (what, earlier) => {
+  const office = await addBranch()
+  const { member, memberId } = await addMember(office, '倒序')
+  for (const [n, kind] of earlier.entries())
+    await recordStatusChange(office, member, kind, { on: n === earlier.length - 1 ? '2026-08-01' : '2026-06-01' })
+  const request = branchCaseRequest(office.branch, 'standing', { member, what, on: '2026-07-01', grounds: '已核实' })
+  const strict = { ...request, body: { ...request.body, strictDates: true } }
+  if (what === 'DIED') {
+    const { id, warnings } = await office.secretary.call(openCase, strict)
+    expect(warnings?.[0]?.zh).toContain('2026年8月1日的“恢复联系”')
+    await takeCaseStep(admin, office.committee, id, 'approve')
+  } else {
+    expect(await office.secretary.refusal(openCase, strict)).toMatchObject({ code: 'DATES_DISAGREE' })
+    await office.secretary.call(openCase, request)
+  }
+  expect(await listFindingNames(office, 'members.changeOutOfOrder')).toEqual(['倒序'])
+  await correctChange(office, memberId, what, { on: '2026-09-01' })
+  expect(await listFindingNames(office, 'members.changeOutOfOrder')).toEqual([])
+})
+
+test('a transfer before an assumed first day is limited by the joining date, which the refusal names', async () => {
+  const [from, to] = [await addBranch(), await addBranch()]
+  const { memberId } = await addMember(from, '早转', null)
+  const { joinedOn } = await read(from, memberId)
+  await expect(move(memberId, to, '1970-01-01')).rejects.toThrow(`不得早于入党日期（${joinedOn}）`)
+  expect(await move(memberId, to, joinedOn ?? '')).toMatchObject({ branchSince: joinedOn })
+})
+
 describe('after a split and a merger', () => {
   /** Splits the member off on 1 November, and merges the new branch into a third on 2 January. */
   async function restructure(name: string) {
@@ -322,6 +413,20 @@ describe('after a split and a merger', () => {
     await correctChange(last, memberId, 'DIED')
     expect(await listChanges(last, memberId)).toEqual(before)
     expect((await fetchYearBalance(admin, last.committee, 2026)).unexplained).toBe(0)
+  })
+
+  test('an earlier death of a member who was then suspended counts in the first branch, and voiding it restores everything', async () => {
+    const { first, last, member, memberId } = await restructure('拆停')
+    await recordStatusChange(last, member, 'LOST_CONTACT', { on: '2025-03-01' })
+    await recordStatusChange(last, member, 'SUSPENDED_LOST')
+    const before = await listChanges(last, memberId)
+    await recordDeath(last, member, '2026-10-01')
+    expect((await readYear(first, 2026)).reasons).toMatchObject({ DIED: -1 })
+    await correctChange(last, memberId, 'DIED', { on: '2026-12-10' })
+    await correctChange(last, memberId, 'DIED')
+    expect(await listChanges(last, memberId)).toEqual(before)
+    expect(await listRoster(last, '2027-01-09')).toContain('拆停')
+    expect(await listRoster(last, today)).not.toContain('拆停')
   })
 
   test('a double entry can still be voided', async () => {

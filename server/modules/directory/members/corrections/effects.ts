@@ -6,6 +6,7 @@ import { describeStatusChange } from '../statusText.ts'
 import { isMove } from './changes.ts'
 import { describeWrongDocuments } from './documents.ts'
 import type { Plan } from './plan.ts'
+import type { MissedTransfer } from './stays.ts'
 
 /** Names the change: 张建国2027年10月10日的“去世”记录. */
 function nameChange({ member: { name }, change, branch, otherBranch }: Plan): LocalizedText {
@@ -52,8 +53,27 @@ export function describeRecordEffects({ member, change, counterChange, on, statu
   ]
 }
 
-function describeFigureEffects(ctx: Context, { change: { entry }, on = entry.on }: Plan): LocalizedText[] {
-  if (entry.gain === 0) return []
+function describeSuspensionEffects({ suspension }: Plan): LocalizedText[] {
+  if (suspension === undefined || suspension.action === 'keepVoided') return []
+  const { zh, en } = formatDayWithYear(suspension.entry.on)
+  return suspension.action === 'void'
+    ? [{ zh: `${zh}的停止党籍记录随之撤销。`, en: `The suspension of ${en} is voided.` }]
+    : [{ zh: `${zh}的停止党籍记录随之恢复。`, en: `The suspension of ${en} is restored.` }]
+}
+
+function describeMissedTransfer({ from, to, on, isDayUnknown }: MissedTransfer): LocalizedText {
+  const day = formatDayWithYear(on)
+  const zh = `补记${day.zh}由${from.name}转至${to.name}的记录。`
+  const en = `A transfer from ${from.name} to ${to.name} on ${day.en} is added.`
+  if (!isDayUnknown) return { zh, en }
+  return {
+    zh: `${zh}转移党员信息时未留存日期，暂按办理当天登记，请随后核对并更正日期。`,
+    en: `${en} The day on which the record moved was not stored, so the day of this correction is used. Check and correct it afterwards.`,
+  }
+}
+
+function describeFigureEffects(ctx: Context, { change: { entry }, suspension, on = entry.on }: Plan): LocalizedText[] {
+  if (entry.gain === 0 && suspension === undefined) return []
   const since = on < entry.on ? on : entry.on
   const day = formatDayWithYear(since)
   const recount = { zh: `${day.zh}起的名册、应交党费和统计重新计算。`, en: `Rosters, dues and statistics are recalculated from ${day.en}.` }
@@ -66,6 +86,8 @@ function describeFigureEffects(ctx: Context, { change: { entry }, on = entry.on 
 
 /** Says what happens to figures, documents and the records that the change had ended. */
 export const describeOtherEffects = (ctx: Context, plan: Plan): LocalizedText[] => [
+  ...describeSuspensionEffects(plan),
+  ...plan.missedTransfers.map(describeMissedTransfer),
   ...describeFigureEffects(ctx, plan),
   ...(plan.sourceCase === undefined ? [] : [plan.sourceCase.effect]),
   ...describeWrongDocuments(plan.documents),

@@ -17,10 +17,12 @@ import {
 import { dayOf, formatDayWithYear } from '#rules'
 import { withTreeScope } from '../branchScope.ts'
 import { findLocatedMember, type LocatedMember, type StatusValues } from '../currentStatus.ts'
-import { describeDayConflict, findDayConflict } from '../departureDay.ts'
-import { isRestructuring, isWholesale, listLedgerEntries, type StoredEntry } from '../ledger.ts'
+import { describeDayConflict, findDayConflict, findLaterSuspension } from '../departureDay.ts'
+import { floatingPaper, isRestructuring, isWholesale, listLedgerEntries, type StoredEntry } from '../ledger.ts'
+import { hasActiveRecord } from '../membership.ts'
 import { cancelsOut, type Change, entriesOf, isMove, restsOn, toChanges } from './changes.ts'
 import { type IssuedDocument, listWrongDocuments } from './documents.ts'
+import { listMissedTransfers, type MissedTransfer } from './stays.ts'
 
 /** The case that decided an entry. */
 export interface SourceCase {
@@ -45,6 +47,14 @@ export const registrationObstacleHook =
 export const wrongBranchRecordsHook =
   defineSingleHook<(ctx: Context, memberId: string, branch: Node, day: string) => Promise<LocalizedText[]>>('members.wrongBranchRecords')
 
+/** A suspension that is later than the end of the membership, before or after a correction of that end. */
+export interface LaterSuspension {
+  entry: StoredEntry
+  branch: Node
+  /** `keepVoided`: the corrected day is still before it. */
+  action: 'void' | 'keepVoided' | 'restore'
+}
+
 export interface Plan {
   member: LocatedMember
   change: Change
@@ -54,6 +64,9 @@ export interface Plan {
   counterChange: Change | undefined
   /** The transfers by which a merger or split took along a record whose registration is voided. */
   needlessMoves: Change[]
+  suspension: LaterSuspension | undefined
+  /** The transfers that the correction adds, because the record moved while the member was off the roster. */
+  missedTransfers: MissedTransfer[]
   /** The status fields that the correction sets. */
   status: Partial<StatusValues>
   /** The branch of the entry, the other branch of a transfer, and the branch that holds the member's record. */
@@ -86,7 +99,7 @@ function findKindObstacle({ change, on, member, status }: Plan): LocalizedText |
       '该党员随党组织合并、拆分或整建制转接而转移，不能单独更正。个别党员去向有误的，请办理转接。',
       'The member moved with their branch, so this entry cannot be corrected alone. Transfer them to the right branch.',
     )
-  if (entry.paper === '流动党员登记')
+  if (entry.paper === floatingPaper)
     return say(
       '该记录来自流动党员登记，请在“流动党员”中更新联系情况。',
       'This entry comes from a floating registration. Update it under “Floating members”.',
@@ -191,6 +204,28 @@ async function getNode(ctx: Context, id: string): Promise<Node> {
   return node
 }
 
+/** Works out what correcting the end of a suspended membership does to the suspension. @param changes all of the member's */
+async function planSuspension(
+  ctx: Context,
+  change: Change,
+  changes: readonly Change[],
+  on: string | undefined,
+): Promise<LaterSuspension | undefined> {
+  const voided = change.entry.replaced?.suspension
+  const isEnd = change.earlierStatus.membership === 'SUSPENDED' && change.entry.gain === 0
+  const entries = changes.flatMap(entriesOf).filter(({ county }) => county === change.entry.county)
+  const entry = voided ?? (isEnd && on !== undefined ? findLaterSuspension(entries, on) : undefined)
+  if (entry === undefined) return undefined
+  const action = voided === undefined ? 'void' : on !== undefined && on < entry.on ? 'keepVoided' : 'restore'
+  return { entry, branch: await getNode(ctx, entry.organisationId), action }
+}
+
+/** Lists the transfers that are added when a departure is voided or gets a later day. */
+async function planMissedTransfers(ctx: Context, { member, change, counterChange, on, branch, home }: Plan): Promise<MissedTransfer[]> {
+  const isDeparture = !isMove(change) && !hasActiveRecord(member) && hasActiveRecord({ ...member, ...change.earlierStatus })
+  return isDeparture && counterChange === undefined ? listMissedTransfers(ctx, change.entry, branch, home, on) : []
+}
+
 /** Chooses the change to correct, or none. */
 type Chooser = (changes: readonly Change[]) => Change | undefined
 
@@ -219,6 +254,8 @@ async function buildPlan(ctx: Context, services: Services, scope: Scope, memberI
     on,
     counterChange,
     needlessMoves,
+    suspension: await planSuspension(ctx, change, changes, on),
+    missedTransfers: [],
     status,
     branch: await getNode(ctx, entry.organisationId),
     otherBranch,
@@ -242,7 +279,8 @@ async function buildPlan(ctx: Context, services: Services, scope: Scope, memberI
     (next === undefined || isPair ? undefined : await describeLaterChange(ctx, scope, others.at(-1) ?? next)) ??
     findBranchObstacle(plan, scope)
   const dayObstacle = obstacle ? undefined : (findDayObstacle(plan, changes, dayOf(ctx.now)) ?? (await findEndedBranchObstacle(ctx, plan)))
-  return { ...plan, obstacle: obstacle ?? dayObstacle, isDayImpossible: dayObstacle !== undefined }
+  const missedTransfers = obstacle ? [] : await planMissedTransfers(ctx, plan)
+  return { ...plan, missedTransfers, obstacle: obstacle ?? dayObstacle, isDayImpossible: dayObstacle !== undefined }
 }
 
 /**

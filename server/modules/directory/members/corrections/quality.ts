@@ -1,5 +1,6 @@
 /** Data quality rules for ledger entries that need a correction. */
 import { type QualityRule, type RawBuilder, sql } from '#platform'
+import { isOutOfOrderSql } from '../statusOrder.ts'
 
 /** Builds a rule from a condition on entry `c` of member `m`. Its findings go to the branch that holds the record. */
 const entryRule = (rule: Pick<QualityRule, 'key' | 'label' | 'remedy'>, isFaulty: RawBuilder<unknown>): QualityRule => ({
@@ -57,10 +58,21 @@ export const ledgerRules: readonly QualityRule[] = [
       key: 'members.replacedDay',
       label: { zh: '变动日期未按填报日期登记', en: 'A change is not recorded on the day that was entered' },
       remedy: {
-        zh: '填报的日期与该党员的其他记录不符。请核对各项变动的日期，更正有误的一项。',
-        en: 'The day that was entered contradicts the member’s other records. Check the dates of their changes, and correct the wrong one.',
+        zh: '填报的日期与该党员的其他记录不符，或未能留存。请核对各项变动的日期，更正有误的一项。',
+        en: 'The day that was entered contradicts the member’s other records, or was not stored. Check the dates of their changes, and correct the wrong one.',
       },
     },
-    sql`(c.entered_on is not null or ${mayHaveArrivalDay} or ${hasOtherBranchSince})`,
+    sql`(c.entered_on is not null or c.replaced -> 'isDayUnknown' is not null or ${mayHaveArrivalDay} or ${hasOtherBranchSince})`,
+  ),
+  entryRule(
+    {
+      key: 'members.changeOutOfOrder',
+      label: { zh: '变动日期的先后顺序有误', en: 'Changes are dated in an impossible order' },
+      remedy: {
+        zh: '该变动早于应在其之前的记录，如回国早于出国。请核对后点“更正日期”。去世或出党确在停止党籍之前的，请撤销去世或出党记录，再重新登记。',
+        en: 'This change is dated before one that must precede it, such as a return before the departure. Correct the wrong date. If the membership did end before its suspension, void the end and enter it again.',
+      },
+    },
+    isOutOfOrderSql,
   ),
 ]

@@ -18,15 +18,31 @@ export async function undoDeparture(ctx: Context, entry: StoredEntry, until: str
   if (registration !== undefined) await setRegistrationDay(ctx, entry, registration)
 }
 
+/** A transfer that a member missed while off the roster, when only their record moved. */
+export interface MissedTransfer {
+  from: Node
+  to: Node
+  on: string
+  paper: string
+  /** A user moved the record, which stores no day, so `on` is today. */
+  isDayUnknown: boolean
+}
+
 /**
- * Makes the transfers that a member missed while off the roster: a merger or split moved only their record.
- * @param entry the departure that was just undone
+ * Lists the transfers that a member missed after a departure.
+ * @param branch the branch of the departure
  * @param home the branch that holds the record now
  * @param until the last day to consider
- * @returns the branch on that day
  */
-export async function followRecord(ctx: Context, entry: StoredEntry, branch: Node, home: Node, until = dayOf(ctx.now)): Promise<Node> {
+export async function listMissedTransfers(
+  ctx: Context,
+  entry: StoredEntry,
+  branch: Node,
+  home: Node,
+  until = dayOf(ctx.now),
+): Promise<MissedTransfer[]> {
   const { memberId } = entry
+  const transfers: MissedTransfer[] = []
   let from = branch
   while (from.id !== home.id) {
     // A transfer that the departure had voided comes first. Otherwise the branch was merged or dissolved afterwards.
@@ -43,16 +59,30 @@ export async function followRecord(ctx: Context, entry: StoredEntry, branch: Nod
     const to = (await findNode(ctx, step?.otherId ?? home.id)) ?? home
     // A member who arrived after a backdated merger moves on their day of arrival, as in the merger itself.
     const { day: since } = await ctx.get(sql<{ day: string }>`
-      select greatest(${on}::date, max(on_day)) as day from members.change
+      select greatest(${on}::date, ${transfers.at(-1)?.on ?? null}::date, max(on_day)) as day from members.change
       where member_id = ${memberId} and county = ${from.county} and id <> ${entry.id} and (gain <> 0 or kind = 'MOVED_IN')`)
-    const move = { on: since, paper: step?.paper ?? '' }
-    await endStay(ctx, stayAt(from, memberId), since)
-    await startStay(ctx, stayAt(to, memberId), since)
-    await recordMemberChange(ctx, { ...stayAt(from, memberId), ...move, kind: 'MOVED_OUT', gain: entry.gain, otherId: to.id })
-    await recordMemberChange(ctx, { ...stayAt(to, memberId), ...move, kind: 'MOVED_IN', gain: -entry.gain, otherId: from.id })
+    transfers.push({ from, to, on: since, paper: step?.paper ?? '', isDayUnknown: step === undefined })
     from = to
   }
-  return from
+  return transfers
+}
+
+/**
+ * Makes the transfers that `listMissedTransfers` finds. Data quality reports one whose day is unknown.
+ * @param entry the departure that was just undone
+ * @returns the branch on the day `until`
+ */
+export async function followRecord(ctx: Context, entry: StoredEntry, branch: Node, home: Node, until = dayOf(ctx.now)): Promise<Node> {
+  const { memberId, gain } = entry
+  const transfers = await listMissedTransfers(ctx, entry, branch, home, until)
+  for (const { from, to, on, paper, isDayUnknown } of transfers) {
+    await endStay(ctx, stayAt(from, memberId), on)
+    await startStay(ctx, stayAt(to, memberId), on)
+    const replaced = isDayUnknown ? { isDayUnknown } : {}
+    await recordMemberChange(ctx, { ...stayAt(from, memberId), on, paper, kind: 'MOVED_OUT', gain, otherId: to.id, replaced })
+    await recordMemberChange(ctx, { ...stayAt(to, memberId), on, paper, kind: 'MOVED_IN', gain: -gain, otherId: from.id })
+  }
+  return transfers.at(-1)?.to ?? branch
 }
 
 /** Finds the group that a member left with this entry, if they have been back since `day` without one. */
