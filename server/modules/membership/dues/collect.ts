@@ -16,11 +16,12 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { addMonths, ruleInteger, formatFenAsYuan, formatMonthRange, calculatePaymentDue, type RuleContext } from '#rules'
+import { formatFenAsYuan, formatMonthRange, calculatePaymentDue } from '#rules'
 import { type Account, listBranchAccounts, assertNotTooFarAhead, lockAccounts, matchAccounts, ruleContextAt } from './accounts.ts'
 import { listEntries, type NewEntry, recordEntries } from './entries.ts'
 import { type FormerAccount, listFormerAccounts } from './formerMembers.ts'
 import { lockActiveLedger } from './ledgerGuards.ts'
+import { assertWithinReversed, checkPaymentDay } from './paymentDays.ts'
 
 type CollectionInput = BodyOf<typeof putCollection>
 
@@ -50,24 +51,11 @@ async function describeProxyPayer(ctx: Context, branch: Node, { through, items }
   return `党员${other.name}`
 }
 
-/** Validates the payment date and the gathering. @throws DomainError DATES_DISAGREE, INVALID */
-async function assertValidDateAndGathering(
-  ctx: Context,
-  branch: Node,
-  { on, gatheringId }: CollectionInput,
-  today: RuleContext,
-): Promise<void> {
-  const maxMonths = ruleInteger('FEE-TIMES', 'monthsBack', today)
-  if (on !== undefined && (on > today.on || on < addMonths(today.on, -maxMonths)))
-    throw validationError(
-      'DATES_DISAGREE',
-      'body.on',
-      `请选择今天或最近${maxMonths}个月内的日期。`,
-      `Select today or a date in the last ${maxMonths} months.`,
-    )
+/** @throws DomainError INVALID if the gathering is not the branch's */
+async function assertOwnGathering(ctx: Context, { county }: Node, { gatheringId }: CollectionInput): Promise<void> {
   if (gatheringId === undefined) return
   const found = await ctx.find(sql`
-    select from meetings.gathering where county = ${branch.county} and id = ${gatheringId} and ${ctx.scope.covers(sql`path`)}`)
+    select from meetings.gathering where county = ${county} and id = ${gatheringId} and ${ctx.scope.covers(sql`path`)}`)
   if (found === undefined) throw validationError('INVALID', 'body.gatheringId', '本支部无此会议。', 'Meeting not found in this branch.')
 }
 
@@ -130,8 +118,9 @@ export async function collectDues(
 ): Promise<ReturnsOf<typeof putCollection>> {
   await lockActiveLedger(ctx, branch)
   const today = ruleContextAt(ctx, branch)
-  await assertValidDateAndGathering(ctx, branch, input, today)
   const { way, gatheringId, reason, on: onDay = today.on } = input
+  const rebooking = await checkPaymentDay(ctx, branch, onDay)
+  await assertOwnGathering(ctx, branch, input)
   const through = await describeProxyPayer(ctx, branch, input)
   const items = matchAccounts(input.items, await lockPayers(ctx, branch, input))
   const idFor = (memberId: string) => uuidFromHash(hashOf([branch.id, batchId, memberId]))
@@ -166,6 +155,7 @@ export async function collectDues(
     const note = unpaid.late === null ? '' : (reason ?? '')
     entries.push({ id, kind: 'DUES', fen, memberId, name, months: unpaid.parts, way, through, gatheringId, onDay, note, contentHash })
   }
+  if (rebooking !== undefined) assertWithinReversed(rebooking, entries)
   await recordEntries(ctx, branch, entries)
   await notifyPayers(ctx, entries)
   return result

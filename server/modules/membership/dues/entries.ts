@@ -41,15 +41,15 @@ export type NewEntry = Pick<Entry, 'id' | 'kind' | 'fen'> &
 export const countedOn = (entry: string): RawBuilder<string> =>
   sql`coalesce(${sql.ref(`${entry}.counted_on`)}, ${sql.ref(`${entry}.on_day`)})`
 
+/** SQL: the organisation's statistics of this year, or of a later one, are locked. */
+export const isYearLocked = ({ county, id }: Pick<Node, 'id' | 'county'>, year: number | RawBuilder<unknown>): RawBuilder<boolean> => sql`
+  exists (select from statistics.closed c where c.county = ${county} and c.organisation_id = ${id} and c.year >= ${year} and c.locked_at is not null)`
+
 /**
  * Returns the day on which a new entry counts. A clerk's reversal of dues counts with that payment, because it can be recorded again with
  * its day. Other entries cannot, and a refund really happens today. In a year whose statistics are locked, an entry counts today.
  */
-async function findCountedDay(
-  ctx: Context,
-  { county, id }: Pick<Node, 'id' | 'county'>,
-  { kind, way, onDay, reverses }: NewEntry,
-): Promise<string> {
+async function findCountedDay(ctx: Context, book: Pick<Node, 'id' | 'county'>, { kind, way, onDay, reverses }: NewEntry): Promise<string> {
   const today = dayOf(ctx.now)
   const reversed =
     reverses && kind === 'DUES' && way !== 'ONLINE'
@@ -57,8 +57,7 @@ async function findCountedDay(
       : undefined
   const day = reversed?.day ?? onDay ?? today
   if (day.slice(0, 4) === today.slice(0, 4)) return day
-  const locked = await ctx.find(sql`
-    select from statistics.closed where county = ${county} and organisation_id = ${id} and year >= ${Number(day.slice(0, 4))} and locked_at is not null`)
+  const locked = await ctx.find(sql`select where ${isYearLocked(book, Number(day.slice(0, 4)))}`)
   return locked === undefined ? day : today
 }
 

@@ -1,17 +1,11 @@
 /** The dues accounts of members who have left a branch, as far as that branch may know them. It needs them to correct a payment. */
 import { withTreeScope } from '#modules/directory/members'
 import { type Context, type Node, sql } from '#platform'
-import { addMonths, ruleInteger } from '#rules'
-import { type Account, isInBranch, readAccounts, ruleContextAt } from './accounts.ts'
+import { type Account, isInBranch, readAccounts } from './accounts.ts'
+import { getEarliestPaymentDay, listRebookingDays } from './paymentDays.ts'
 
 /** `months` ends with the month of `lastDay`, the member's last day in the branch. Other fields must not reach the caller unchecked. */
 export type FormerAccount = Account & { lastDay: string }
-
-/** Returns the earliest day that a payment can be dated. Source: FEE-TIMES. */
-function earliestPaymentDay(ctx: Context, branch: Node): string {
-  const today = ruleContextAt(ctx, branch)
-  return addMonths(today.on, -ruleInteger('FEE-TIMES', 'monthsBack', today))
-}
 
 /**
  * Lists the accounts of persons who are off the roster, but were party members of the branch on a day that a payment can be dated.
@@ -24,13 +18,15 @@ export async function listFormerAccounts(
   branch: Node,
   payment?: { on: string; memberIds: readonly string[] },
 ): Promise<FormerAccount[]> {
+  const days = payment === undefined ? (await listRebookingDays(ctx, branch)).flatMap(({ day, fen }) => (fen > 0 ? day : [])) : [payment.on]
+  const wasMember = sql`bool_or(exists (select from unnest(${days}::date[]) day where valid_from <= day and valid_to > day))`
   const isPayer =
     payment === undefined
-      ? sql`true`
-      : sql`member_id = any(${payment.memberIds}::uuid[]) and bool_or(valid_from <= ${payment.on} and valid_to > ${payment.on})`
+      ? sql`max(valid_to) > ${getEarliestPaymentDay(ctx, branch)} or ${wasMember}`
+      : sql`member_id = any(${payment.memberIds}::uuid[]) and ${wasMember}`
   const departures = await ctx.query(sql<{ memberId: string; lastDay: string }>`
     select member_id, max(valid_to) - 1 as last_day from members.affiliation
-    where county = ${branch.county} and organisation_id = ${branch.id} and valid_to > ${earliestPaymentDay(ctx, branch)} and valid_to > valid_from
+    where county = ${branch.county} and organisation_id = ${branch.id} and valid_to > valid_from
     group by member_id having ${isPayer}`)
   if (departures.length === 0) return []
   const lastDays = new Map(departures.map(({ memberId, lastDay }) => [memberId, lastDay]))

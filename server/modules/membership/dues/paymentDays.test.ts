@@ -1,0 +1,78 @@
+/** Tests payments of 2 December 2026 that are reversed and recorded again on 10 March 2027. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { putCollection } from '#contract/membership/dues'
+import { setClock } from '#platform'
+import { createTestApp, type TestApp } from '#test-app'
+import { recordStatusChange, settleMemberChanges } from '../../../test/drivers/corrections.ts'
+import { addDuesEntry, appointDuesClerks, assessDues, collectDues, fetchDuesLedger, publishDues } from '../../../test/drivers/dues.ts'
+import { registerMembers } from '../../../test/drivers/membership.ts'
+import { lockYear } from '../../../test/drivers/statistics.ts'
+
+const paidOn = '2026-12-02'
+let testApp: TestApp
+
+beforeAll(async () => {
+  testApp = await createTestApp()
+})
+afterAll(() => testApp.close())
+
+/** Four of six members pay 10 yuan each. The second payment is reversed and recorded again at once, before the last two. */
+async function createLedger(name: string) {
+  setClock(new Date(`${paidOn}T10:00:00+08:00`))
+  const branch = testApp.node(name)
+  let clerk = await testApp.signIn('BRANCH_SECRETARY', branch)
+  const ids = await registerMembers(clerk, branch, 6, { branchSince: '2020-01-01' })
+  await appointDuesClerks(clerk, branch)
+  for (const id of ids) await assessDues(clerk, branch, id, { fen: 200_000, from: '2026-12' })
+  const reverse = (entryId = '') => addDuesEntry(clerk, branch, { kind: 'REVERSAL', entryId, note: '记错人' })
+  const [wrong] = await collectDues(clerk, branch, ids.slice(0, 1))
+  await reverse((await collectDues(clerk, branch, ids.slice(1, 2)))[0]?.entryId)
+  await collectDues(clerk, branch, ids.slice(1, 4))
+  setClock(new Date('2027-03-10T10:00:00+08:00'))
+  clerk = await clerk.elsewhere(testApp.app)
+  const request = (memberIds: string[], on = paidOn) => ({
+    params: { organisationId: branch.id, batchId: randomUUID() },
+    body: { items: memberIds.map((memberId) => ({ memberId, until: '2026-12', fen: 1000 })), on },
+  })
+  const [payerId = '', otherId = ''] = ids.slice(4)
+  return { branch, clerk, payerId, otherId, request, reverseWrong: () => reverse(wrong?.entryId) }
+}
+
+test('a payment takes the day of a reversed one, up to the reversed amount', async () => {
+  const { branch, clerk, payerId, otherId, request, reverseWrong } = await createLedger('甲村党支部')
+  expect((await clerk.refusal(putCollection, request([payerId]))).detail).toContain('尚可补记0.00元')
+  await reverseWrong()
+  expect((await clerk.refusal(putCollection, request([payerId], '2026-12-03'))).code).toBe('DATES_DISAGREE')
+  expect((await clerk.refusal(putCollection, request([payerId, otherId]))).detail).toContain('尚可补记10.00元')
+
+  const rebooking = request([payerId])
+  const result = await clerk.call(putCollection, rebooking)
+  expect(await clerk.call(putCollection, rebooking)).toEqual(result)
+  expect((await clerk.refusal(putCollection, request([otherId]))).code).toBe('DATES_DISAGREE')
+  expect((await publishDues(clerk, branch, 2026)).kinds.DUES).toBe(4000)
+})
+
+test('a member who left more than three months ago can get the reversed payment', async () => {
+  const { branch, clerk, payerId, request, reverseWrong } = await createLedger('丙村党支部')
+  const committee = testApp.node('乙镇党委')
+  const office = { secretary: clerk, branch, committee, admin: await testApp.signIn('COMMITTEE_ADMIN', committee) }
+  const name = (await fetchDuesLedger(clerk, branch)).people.find(({ memberId }) => memberId === payerId)?.name ?? ''
+  await recordStatusChange(office, { memberId: payerId, name }, 'DIED', { on: '2026-12-05' })
+  await settleMemberChanges(testApp)
+  expect((await fetchDuesLedger(clerk, branch)).formerPeople).toEqual([])
+  await reverseWrong()
+  expect((await fetchDuesLedger(clerk, branch)).formerPeople).toMatchObject([{ memberId: payerId, lastDay: '2026-12-04' }])
+  await clerk.call(putCollection, request([payerId]))
+  expect((await publishDues(clerk, branch, 2026)).kinds.DUES).toBe(4000)
+})
+
+test('the day of a reversed payment is refused once its year is locked', async () => {
+  const { branch, clerk, payerId, request, reverseWrong } = await createLedger('乙村党支部')
+  await reverseWrong()
+  await lockYear(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'), branch, 2026)
+  expect(await clerk.refusal(putCollection, request([payerId]))).toMatchObject({
+    code: 'DATES_DISAGREE',
+    detail: expect.stringContaining('未锁定'),
+  })
+})
