@@ -3,6 +3,7 @@ import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import * as batches from '#contract/intranet/batches'
 import * as contract from '#contract/intranet/appointments'
 import { noticeShownHook } from '#modules/core/exchange'
+import { recusalObstacleHook } from '#modules/intranet/cadres'
 import { handlePaper } from '#modules/portal/papers'
 import { lazySeed, done, handle, type Module, nodeHistory } from '#platform'
 import { appointmentHooks } from './appointment.ts'
@@ -17,6 +18,7 @@ import { exportAppointmentForm } from './form.ts'
 import { startNoticePeriod } from './notice.ts'
 import { fileChoices, positionChoices } from './choices.ts'
 import { travelDocumentChoices, listTravelDocuments, travelHooks } from './travel.ts'
+import { findRecusalObstacle } from './voiding.ts'
 
 export const appointments: Module = {
   name: 'appointments',
@@ -41,6 +43,7 @@ export const appointments: Module = {
     caseStepsHook.implement('cadre-appointment', { ...appointmentHooks, warnings: listCandidateWarnings }),
     caseStepsHook.implement('cadre-removal', { ...removalHooks, warnings: listCandidateWarnings }),
     caseStepsHook.implement('cadre-travel', travelHooks),
+    recusalObstacleHook.implement(findRecusalObstacle),
     noticeShownHook.implement('appointments', startNoticePeriod),
     choicesHook.implement('appointments.positions', positionChoices),
     choicesHook.implement('appointments.files', fileChoices),

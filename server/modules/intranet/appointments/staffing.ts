@@ -36,6 +36,15 @@ function sanctionsOfHolder(facts: readonly Fact[]): Pick<Holder, 'sanctionUntil'
   return { sanctionUntil: administrativeEnds.toSorted().at(-1), partySanctions: sanctions.filter(({ isParty }) => isParty) }
 }
 
+/** Converts an `OFFICE` fact for the appointment rules. */
+export const toHeldOffice = ({ positionId, answers, from, until }: Fact): Holder['offices'][number] => ({
+  seatId: positionId,
+  rung: rankOfLevel(answers['level']),
+  from,
+  until,
+  isUndated: isUndated({ answers }),
+})
+
 export async function loadSeats(ctx: Context, office: Node) {
   const { units, positions } = await listUnitsAndPositions(ctx, office)
   const areas = await ctx.query(sql<{ code: string; name: string }>`
@@ -78,13 +87,7 @@ export async function loadStaffing(ctx: Context, office: Node) {
   const holders = files.map(({ id, name }): Holder => ({
     id,
     name,
-    offices: factsOfKind(id, 'OFFICE').map(({ positionId, answers, from, until }) => ({
-      seatId: positionId,
-      rung: rankOfLevel(answers['level']),
-      from,
-      until,
-      isUndated: isUndated({ answers }),
-    })),
+    offices: factsOfKind(id, 'OFFICE').map(toHeldOffice),
     kin: now(id, 'KIN').flatMap(resolveKin),
     home: ['nativePlace', 'birthPlace'].map((key) => textOf(particulars(id)[key])).join(' '),
     ...sanctionsOfHolder([...factsOfKind(id, 'SANCTION'), ...factsOfKind(id, 'REMARK')]),

@@ -269,3 +269,62 @@ test('voiding is no way around a probation, and only a head voids its result', a
   expect(await readState(person)).toEqual(onProbation)
   await takeCadreStep(head, params, 'confirm', { assessed: '胜任' })
 })
+
+async function retire(person: Chosen) {
+  const params = await openCadreCase(
+    officer,
+    cadreCaseRequest(office, 'servant-change', { person, what: 'RETIRED', on: today, grounds: '到龄' }),
+  )
+  return take(head, params, 'approve', { paper: '甲组〔2026〕1号' })
+}
+
+/** Creates a bureau whose chief is a registered civil servant. */
+async function createChief(unitName: string, name: string) {
+  const bureau = await createBureau(officer, office, unitName)
+  const chief = await createHolder(name, bureau.chief)
+  await addCadreFact(head, fileOf(chief), {
+    kind: 'REGISTRATION',
+    from: '2010-01-01',
+    unitId: bureau.unitId,
+    answers: { way: 'RECRUITED' },
+  })
+  return { bureau, chief }
+}
+
+test.each([
+  ['removal', remove, '何志远', '林秀英'],
+  ['retirement', retire, '高志远', '孟秀英'],
+])('a %s cannot be voided while a relative appointed since holds a conflicting office', async (_name, end, husband, name) => {
+  const { bureau, chief } = await createChief(`${husband[0]}山管理局`, husband)
+  const wife = await createHolder(name, (await createBureau(officer, office, `${name[0]}河管理局`)).deputy, 'TOWNSHIP_DEPUTY')
+  await addCadreFact(head, fileOf(chief), { kind: 'KIN', from: '2010-01-01', answers: { relation: '妻子', name } })
+  const before = await readState(chief, wife)
+  const ended = await end(chief)
+  const appointed = await appoint(wife, bureau.deputy)
+  expect(await getRefusal(ended)).toMatch(new RegExp(`任职回避.*${name}（.*副局长）是亲属.*请先撤销该亲属的任职步骤`))
+  await head.call(voidStep, { params: appointed, body })
+  await head.call(voidStep, { params: ended, body })
+  expect(await readState(chief, wife)).toEqual(before)
+})
+
+const addSanction = (person: Chosen, sanction: string) =>
+  addCadreFact(head, fileOf(person), { kind: 'SANCTION', from: today, answers: { sanction, by: '县监委' } })
+
+test.each([
+  ['removal', 'REMOVAL', remove, '邓立新'],
+  ['removal', 'EXPULSION', remove, '曹立新'],
+  ['retirement', 'REMOVAL', retire, '彭立新'],
+])('a %s cannot be voided after the sanction %s', async (_name, sanction, end, name) => {
+  const { chief } = await createChief(`${name[0]}湖管理局`, name)
+  const ended = await end(chief)
+  await addSanction(chief, sanction)
+  expect(await getRefusal(ended)).toMatch(/此后已记入.*处分.*不能恢复任职.*请先更正或作废/)
+})
+
+test('neither a later warning nor the sanction that led to a removal prevents voiding it', async () => {
+  const { chief } = await createChief('湿地管理局', '袁立新')
+  await addSanction(chief, 'REMOVAL')
+  const params = await remove(chief)
+  await addSanction(chief, 'WARNING')
+  expect((await head.call(previewVoidStep, { params })).obstacle).toBeNull()
+})

@@ -1,7 +1,17 @@
-/** What appointments and removals add to the voiding of a decision: swaps within a batch, and probations that ended because of it. */
-import { type Decision, type DecisionVoiding, listBlockedPositions, listDecisions, toRefusal } from '#modules/intranet/cadres'
+/** What appointments and removals add to the voiding of a decision: swaps within a batch, recusal, and probations that ended because of it. */
+import {
+  type Decision,
+  type DecisionVoiding,
+  listBlockedPositions,
+  listDecisions,
+  listReopenedFacts,
+  toRefusal,
+} from '#modules/intranet/cadres'
 import { type Context, hashOf, type LocalizedText, type Node, sql, uuidFromHash } from '#platform'
+import { dayOf } from '#rules'
+import { findKinConflicts, type Holder } from '#rules/appointment'
 import { listDoneCompanions, markItemPlanned } from './batchItems.ts'
+import { listOwnAndKinFileIds, loadStaffing, toHeldOffice } from './staffing.ts'
 
 /** Returns the id of the fact that an appointment adds. */
 export const officeFactId = ({ id }: { id: string }): string => uuidFromHash(hashOf([id, 'office']))
@@ -45,6 +55,36 @@ async function findEndedProbation(ctx: Context, office: Node, { caseId, changes 
     toRefusal(
       `原职务的试用已在办件${ended.number}中终止，请先撤销该步骤。`,
       `The probation of the former office has since been ended in case ${ended.number}. Void that step first.`,
+    )
+  )
+}
+
+/** Names a relative whose office forbids one that the voiding would reopen. The caller and their relatives stay unnamed. */
+export async function findRecusalObstacle(
+  ctx: Context,
+  office: Node,
+  decision: Decision,
+  joint: readonly Decision[],
+): Promise<LocalizedText | undefined> {
+  const reopened = listReopenedFacts(decision, dayOf(ctx.now)).filter(({ kind }) => kind === 'OFFICE')
+  if (reopened.length === 0) return undefined
+  const [{ seats, holders, when, factsOfKind }, hiddenIds] = [await loadStaffing(ctx, office), await listOwnAndKinFileIds(ctx, office)]
+  const restored = new Map([decision, ...joint].flatMap(({ changes }) => changes.map(({ fact, before }) => [fact.id, before] as const)))
+  const afterVoiding = holders.map((holder): Holder => {
+    const facts = factsOfKind(holder.id, 'OFFICE').flatMap((fact) => (restored.has(fact.id) ? (restored.get(fact.id) ?? []) : fact))
+    return { ...holder, offices: facts.map(toHeldOffice), name: hiddenIds.has(holder.id) ? '***' : holder.name }
+  })
+  const [conflict] = reopened.flatMap((fact) => {
+    const holder = afterVoiding.find(({ id }) => id === fact.cadreId)
+    if (holder === undefined) return []
+    const returning = { ...holder, offices: [toHeldOffice(fact)] }
+    return afterVoiding.flatMap((other) => findKinConflicts(seats, [returning, other], when))
+  })
+  return (
+    conflict &&
+    toRefusal(
+      `恢复任职将违反任职回避：${conflict.sentence.zh.replace(/。$/, '')}。请先撤销该亲属的任职步骤，或调整其职务。`,
+      `Restoring the office would break the recusal rule: ${conflict.sentence.en.replace(/\.$/, '')}. First void the relative’s appointment, or move the relative.`,
     )
   )
 }

@@ -1,8 +1,9 @@
 /** Finds the later work that prevents voiding a decision. */
 import type { FactKind } from '#contract/intranet/personnel'
-import type { Context, LocalizedText, Node } from '#platform'
+import { type Context, defineSingleHook, type LocalizedText, type Node } from '#platform'
 import { dayOf } from '#rules'
 import { statusKinds } from '../criticalFacts.ts'
+import { findRemovalDue } from '../departures.ts'
 import { type Fact, listCadreFacts } from '../file.ts'
 import { listUnitsAndPositions } from '../units.ts'
 import { formatCadreNames, formatFactLabel, toRefusal } from './describe.ts'
@@ -40,6 +41,39 @@ export async function findLaterChange(ctx: Context, office: Node, { changes, lat
     `${label.en} has since been ${en} in the file of ${name.en}. First void the step of that case, or take the edit back.`,
   )
 }
+
+/** Lists the offices and registrations that a decision ended, as they would be today without it. */
+export const listReopenedFacts = ({ changes }: Decision, today: string): Fact[] =>
+  changes.flatMap(({ before, after }) =>
+    (before?.kind === 'OFFICE' || before?.kind === 'REGISTRATION') && before.until !== after?.until && (before.until ?? today) >= today
+      ? before
+      : [],
+  )
+
+/** Names a sanction, entered since the decision, that takes away an office or a registration which the voiding would reopen. */
+export async function findLaterSanction(ctx: Context, office: Node, decision: Decision): Promise<LocalizedText | undefined> {
+  const today = dayOf(ctx.now)
+  const reopened = listReopenedFacts(decision, today)
+  const forfeits = (fact: Fact | undefined): boolean =>
+    (fact?.kind === 'SANCTION' || fact?.kind === 'REMARK') &&
+    findRemovalDue([fact, ...reopened.filter(({ cadreId }) => cadreId === fact.cadreId)], today) !== undefined
+  const sanction = decision.laterChanges.findLast(({ before, after }) => forfeits(after) && !forfeits(before))?.fact
+  if (sanction === undefined) return undefined
+  const [name, label] = [await formatCadreNames(ctx, office, [sanction.cadreId]), formatFactLabel(sanction)]
+  return toRefusal(
+    `${name.zh}的档案此后已记入${label.zh}，属撤职或撤销党内职务以上处分，不能恢复任职或登记。处分录错的，请先更正或作废该记录。`,
+    `${label.en} has since been entered in the file of ${name.en}. It removes them from office, so they cannot be restored. If it is wrong, correct it or strike it out first.`,
+  )
+}
+
+/**
+ * Lets the appointments module check recusal (任职回避) for every procedure whose voiding reopens an office.
+ * Its arguments are the decision and those that are voided together with it.
+ */
+export const recusalObstacleHook =
+  defineSingleHook<(ctx: Context, office: Node, decision: Decision, joint: readonly Decision[]) => Promise<LocalizedText | undefined>>(
+    'cadres.recusalObstacle',
+  )
 
 /** A position that cannot take back its former holder. */
 export interface BlockedPosition {

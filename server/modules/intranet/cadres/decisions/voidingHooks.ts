@@ -9,7 +9,7 @@ import { addDays, dayOf, ruleInteger } from '#rules'
 import { requireApprovalUnlessHead } from '../approvals.ts'
 import { logAccess } from '../auditedRead.ts'
 import { correctByHand, describeUndo, formatCadreNames, toRefusal } from './describe.ts'
-import { findBlockedPosition, findLaterChange } from './obstacles.ts'
+import { findBlockedPosition, findLaterChange, findLaterSanction, recusalObstacleHook } from './obstacles.ts'
 import { type Decision, listDecisions, lockFiles, undoDecision } from './record.ts'
 
 export interface DecisionVoiding {
@@ -97,10 +97,13 @@ export const decisionVoidingHooks = (procedure: DecisionVoiding): Partial<StepHo
     await advisoryLock(ctx, `positions ${office.id}`)
     const { decision = unlocked } = await loadDecision(ctx, before, entry.id)
     await logRead(ctx, office, decision)
+    const joint = (await procedure.listJoint?.(ctx, office, decision)) ?? []
     return (
       findTimeLimit(ctx, plan) ??
       (await findLaterChange(ctx, office, decision)) ??
-      (await findBlockedPosition(ctx, office, [decision, ...((await procedure.listJoint?.(ctx, office, decision)) ?? [])])) ??
+      (await findLaterSanction(ctx, office, decision)) ??
+      (await findBlockedPosition(ctx, office, [decision, ...joint])) ??
+      (await ctx.hooks.find(recusalObstacleHook)?.(ctx, office, decision, joint)) ??
       procedure.findObstacle?.(ctx, office, decision, entry.on)
     )
   },
