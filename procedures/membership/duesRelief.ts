@@ -64,7 +64,8 @@ export const duesRelief = procedure({
     },
     reason: { reason: { words: { zh: '为什么不同意？', en: 'Why not?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' } },
   },
-  voiding: { except: ['approve'], remedy: remedies.decided },
+  // A relief runs for up to two years, and nothing else ends it.
+  voiding: { except: [], anytime: true, remedy: remedies.decided },
   opens: { by: ['member', 'clerk'], form: 'ask', state: 'ASKED' },
   states: {
     ASKED: { words: { zh: '待支部研究', en: 'Awaiting branch review' }, within: 'FEE-TIMES.discuss' },

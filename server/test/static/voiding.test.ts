@@ -14,11 +14,6 @@ const listVoidableSteps = (defined: Procedure<unknown>) =>
     ([name, { by }]) => findVoidingRemedy(defined, name) === undefined && list(by).some((side) => defined.sides[side] !== 'machine'),
   )
 
-/** The procedures whose hook `moved` acts only on steps that cannot be voided, with those steps. */
-const stepsWithEffects: Readonly<Record<string, readonly string[]>> = {
-  'dues-relief': ['approve'],
-}
-
 test('every procedure declares which steps can be voided, or what to do instead', () => {
   expect(definitions.filter(({ voiding }) => voiding === undefined).map(({ code }) => code)).toEqual([])
 })
@@ -31,8 +26,7 @@ test('a procedure with a hook that runs after its steps can take that back, or k
   )
   const uncovered = definitions.filter((defined) => {
     const { moved, stepsVoided } = hooks.get(kindOf(defined.code)) ?? {}
-    const effects = stepsWithEffects[defined.code]
-    return moved && !stepsVoided && listVoidableSteps(defined).some(([name]) => effects?.includes(name) ?? true)
+    return moved && !stepsVoided && listVoidableSteps(defined).length > 0
   })
   expect(uncovered.map(({ code }) => code)).toEqual([])
 })

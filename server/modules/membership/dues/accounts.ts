@@ -17,6 +17,7 @@ import {
   type RuleContext,
 } from '#rules'
 import { listEntries } from './entries.ts'
+import { isValidRelief } from './voidedReliefs.ts'
 
 type Assessment = z.output<typeof DuesAssessment>
 /** The encrypted fields of an assessment. */
@@ -27,6 +28,7 @@ interface AssessmentRow extends Pick<Assessment, 'from' | 'monthly' | 'byName' |
   memberId: string
   until: string | null
   anew: boolean
+  isValidRelief: boolean
   branchId: string | null
   sealed: Buffer | null
 }
@@ -60,7 +62,7 @@ interface Payer {
 }
 
 export interface Account extends Payer {
-  /** All assessments and reliefs in insertion order. */
+  /** All assessments, reliefs and voidings of reliefs, in insertion order. */
   written: AssessmentRow[]
   /** The effective assessments: those since the last restart (`anew`), by start month. */
   assessed: AssessmentRow[]
@@ -97,8 +99,9 @@ export async function readAccounts(
   if (ids.length === 0) return []
   const [written, paid, stays, openings] = await Promise.all([
     ctx.query(sql<AssessmentRow>`
-      select id, member_id, from_month as "from", until_month as until, anew, branch_id, monthly::float8, sealed, by_name, on_day as "on"
-      from dues.assessment where member_id = any(${ids}::uuid[]) order by place`),
+      select id, member_id, from_month as "from", until_month as until, anew, branch_id, monthly::float8, sealed, by_name, on_day as "on",
+        ${isValidRelief('a')} as is_valid_relief
+      from dues.assessment a where member_id = any(${ids}::uuid[]) order by place`),
     ctx.query(sql<MonthPart & { memberId: string }>`
       select e.member_id, p.month, sum(p.fen)::float8 as fen from dues.entry e, jsonb_to_recordset(e.months) as p(month text, fen bigint)
       where e.member_id = any(${ids}::uuid[]) group by 1, 2`),
@@ -142,8 +145,9 @@ function groupByMember<Row extends { memberId: string }>(rows: readonly Row[]): 
   return ({ memberId }) => groups.get(memberId) ?? []
 }
 
-const reliefsIn = (written: readonly AssessmentRow[]) =>
-  written.flatMap(({ from, until, monthly }) => (until === null ? [] : [{ from, until, monthly }]))
+/** Lists the reliefs that have not been voided, in insertion order. */
+export const reliefsIn = (written: readonly AssessmentRow[]): { from: string; until: string; monthly: number }[] =>
+  written.flatMap(({ from, until, monthly, isValidRelief: isValid }) => (until === null || !isValid ? [] : [{ from, until, monthly }]))
 
 /** Lists the accounts of the branch's current members, sorted by name. @param among limits the result to these member ids */
 export const listBranchAccounts = (ctx: Context, { county, id }: Node, among?: readonly string[]): Promise<Account[]> =>

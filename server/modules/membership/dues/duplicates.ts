@@ -1,6 +1,7 @@
 /** What happens to dues when two records of one member are merged. The money stays in the ledger that received it. */
 import { type MergeRule, sql } from '#platform'
 import { formatMonthRange } from '#rules'
+import { isValidRelief } from './voidedReliefs.ts'
 
 const paidMonths = (memberId: string) => sql`
   select p.month from dues.entry e, jsonb_to_recordset(e.months) as p(month text, fen bigint) where e.member_id = ${memberId}
@@ -37,7 +38,8 @@ export const entryMergeRules: MergeRule[] = [
 /** The record that stays keeps its own amounts. It gets the duplicate's only for earlier months. */
 export const assessmentMergeRule: MergeRule = {
   policy: 'follow',
-  isSame: sql`(o.until_month is null) = (t.until_month is null) and o.from_month <= t.from_month`,
+  isSame: sql`(o.until_month is null) = (t.until_month is null) and o.from_month <= t.from_month
+    and (o.until_month is null or ${isValidRelief('o')})`,
 }
 
 /** For 党费交至 of a letter or an import: the duplicate's applies only if the record that stays has none. */

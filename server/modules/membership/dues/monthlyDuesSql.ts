@@ -1,5 +1,6 @@
 /** `readAccounts` and `duesMonths` in SQL, for sums over a county. Change them together; summary.test.ts compares their results. */
 import { type RawBuilder, sql } from '#platform'
+import { isValidRelief } from './voidedReliefs.ts'
 
 /** The monthly amounts of member `p`. Each applies from the month `since` and before the month `until`. */
 const rates = sql`
@@ -21,7 +22,8 @@ const isAtHome = sql`(
   where a.county = any(p.former_counties || p.county) and a.member_id = p.id and to_char(a.valid_from, 'YYYY-MM') <= month)`
 
 const relief = sql`(
-  select monthly from dues.assessment where member_id = p.id and month between from_month and until_month order by place desc limit 1)`
+  select monthly from dues.assessment relief where member_id = p.id and month between from_month and until_month and ${isValidRelief('relief')}
+  order by place desc limit 1)`
 
 /** These two are evaluated once per member, so that most months need no lookup. */
 const hasRelief = sql`exists (select from dues.assessment where member_id = p.id and until_month is not null)`

@@ -107,7 +107,11 @@ export const sheets: readonly Sheet[] = [
     title(),
     ['单位', 'Host', 'host_name'],
   ]),
-  sheet('dues.assessment', ['党费标准', 'Monthly dues'], member, [...period('from_month', 'until_month'), yuan('monthly')]),
+  sheet('dues.assessment', ['党费标准', 'Monthly dues'], member, [
+    ...period('from_month', 'until_month'),
+    yuan('monthly'),
+    ['备注', 'Note', sql`case when anew and until_month is not null then '撤销减免 / Relief voided' else '' end`],
+  ]),
   sheet('dues.entry', ['党费交纳', 'Dues paid'], member, [
     day('on_day'),
     ['类型', 'Kind', 'kind', entryKinds],
