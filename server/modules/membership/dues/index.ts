@@ -5,6 +5,7 @@ import { openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import { describeDuesSince, findPaymentsOfMember, getDissolutionBlockers } from './ledgerGuards.ts'
 import { lateReversalRule } from './lateReversals.ts'
+import { paidAfterDeathRule } from './paidAfterDeath.ts'
 import { reliefHooks } from './relief.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
@@ -26,7 +27,7 @@ export const dues: Module = {
   tables,
   handlers: routes,
   subjects: [duesSubject, arrearsSubject],
-  qualityRules: [lateReversalRule],
+  qualityRules: [lateReversalRule, paidAfterDeathRule],
   tasks: listDuesTasks,
   hooks: [
     caseStepsHook.implement('dues-relief', reliefHooks),
