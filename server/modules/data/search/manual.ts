@@ -4,6 +4,11 @@ import { contentDocument, type SearchDocument } from '#search'
 
 const folder = join(import.meta.dirname, '../../../../docs/manual')
 
+/** Everyday words for a page that its headings lack, by file name. */
+const pageAliases: Readonly<Record<string, readonly string[]>> = {
+  'corrections.md': ['撤销', '更正', '搞错了', '误操作'],
+}
+
 const toPlainText = (markdown: string): string =>
   markdown
     .replaceAll(/!\[.*?\]\(.*?\)|^\|[ :|-]+$|^```.*|^\s*(-|#+|\||\d+\.) | \|$|\*\*|`/gm, '')
@@ -25,7 +30,8 @@ function readPage(name: string): SearchDocument[] {
         .slice(1)
         .map(([other]) => other)
         .join('、')
-    return { ...contentDocument('manual', { id: link, title: n === 0 ? page : `${page}：${heading}`, text }, link), aliases: [heading] }
+    const aliases = [heading, ...(n === 0 ? (pageAliases[name] ?? []) : [])]
+    return { ...contentDocument('manual', { id: link, title: n === 0 ? page : `${page}：${heading}`, text }, link), aliases }
   })
 }
 

@@ -164,6 +164,11 @@ test.each(['录错了', '撤销去世', '日期填错', '转错了'])('"%s" lead
   expect((await find(secretary, q)).slice(0, 3).map(({ link }) => link)).toContainEqual(expect.stringMatching(/^\/help\/corrections\.md/))
 })
 
+test.each(['撤销', '更正', '搞错了', '误操作'])('"%s" finds the page on corrections in both apps', async (q) => {
+  for (const client of ['phone', 'console'] as const)
+    expect((await find(secretary, q, { app: client })).slice(0, 3).map(({ link }) => link)).toContain('/help/corrections.md')
+})
+
 test("a question about one's dues is answered from one's own ledger", async () => {
   const branch = app.node('甲村党支部')
   await appointDuesClerks(secretary, branch)
