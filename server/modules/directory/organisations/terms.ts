@@ -1,7 +1,7 @@
 /** Terms of office (届) and committee seats. */
 import type { z } from 'zod'
 import type { Seat, sectors, Term } from '#contract/directory/organisations'
-import { type Context, endPosts, hashOf, type Node, put, type RawBuilder, relation, sql } from '#platform'
+import { type Context, endPosts, hashOf, type Node, put, type RawBuilder, recordConsequence, relation, sql } from '#platform'
 import { addDays, dayOf, rule, type RuleContext } from '#rules'
 import type { Kind } from './kinds.ts'
 import { isWithin, superiorPaths } from './paths.ts'
@@ -73,13 +73,18 @@ export async function endSeats(ctx: Context, memberIds: readonly string[], from:
   }
 }
 
-/** Ends the current seats of members who no longer belong under the organisation, each on the day they left. */
+/** Ends the current seats of members who no longer belong under the organisation, each on the day they left. Voiding that departure restores them. */
 export async function endSeatsOfDeparted(ctx: Context, { id, path }: Pick<Node, 'id' | 'path'>): Promise<void> {
-  const memberIds = (await seatsOf(ctx, [id])).map(({ memberId }) => memberId)
+  const { seq, seats = [] } = (await findTerm(ctx, id, dayOf(ctx.now))) ?? {}
+  const memberIds = seats.map(({ memberId }) => memberId)
   const departures = await ctx.query(sql<{ memberId: string; leftOn: string }>`
     select a.member_id, max(a.valid_to) as left_on from members.affiliation a join organisations.organisation o on (o.county, o.id) = (a.county, a.organisation_id)
     where a.member_id = any(${memberIds}::uuid[]) and ${isWithin(sql`o.path`, path)} group by 1 having every(a.valid_to is not null)`)
-  for (const { memberId, leftOn } of departures) await endSeats(ctx, [memberId], path, superiorPaths(path).at(-1) ?? null, leftOn)
+  for (const { memberId, leftOn } of departures) {
+    await endSeats(ctx, [memberId], path, superiorPaths(path).at(-1) ?? null, leftOn)
+    for (const { name: _name, ...before } of seats.filter((seat) => seat.memberId === memberId))
+      await recordConsequence(ctx, { causeId: memberId, kind: 'organisations.term', record: { organisationId: id, seq }, before })
+  }
 }
 
 /** Gives back a seat that ended by mistake. Does nothing after a new term has begun, or if another member has become secretary since. */

@@ -304,6 +304,9 @@ test('a voided term does not put a secretary who has died since back in office',
   await undo(wrong)
   const listSeats = (day: string) => testApp.inside(async (ctx) => (await seatsOf(ctx, [branch.id], day)).map(({ name }) => name))
   expect([await listSeats('2027-01-04'), await listSeats('2027-01-05')]).toEqual([['和一生'], []])
+  await correctChange(office, firstId, 'DIED')
+  await settleMemberChanges(testApp)
+  expect(await listSeats(today)).toEqual(['和一生'])
 })
 
 test('a voided dissolution restores the branch, unless its name has been taken', async () => {

@@ -49,7 +49,7 @@ function describeFigures(ctx: Context, { change, effectiveOn }: RecordedChange):
   return compactMessages(
     { zh: `${day.zh}起的名册和统计重新计算。`, en: `Rosters and statistics are recalculated from ${day.en}.` },
     effectiveOn.slice(0, 4) < dayOf(ctx.now).slice(0, 4) && {
-      zh: '已锁定年度的统计不变，差额作为补报计入其后的年度。',
+      zh: '已锁定年度的统计不变，差额计入其后的年度。',
       en: 'A locked year stays as it is, and the next open year reports the difference.',
     },
   )

@@ -42,7 +42,7 @@ export const countedOn = (entry: string): RawBuilder<string> =>
   sql`coalesce(${sql.ref(`${entry}.counted_on`)}, ${sql.ref(`${entry}.on_day`)})`
 
 /** SQL: the organisation's statistics of this year, or of a later one, are locked. */
-export const isYearLocked = ({ county, id }: Pick<Node, 'id' | 'county'>, year: number | RawBuilder<unknown>): RawBuilder<boolean> => sql`
+const isYearLocked = ({ county, id }: Pick<Node, 'id' | 'county'>, year: number): RawBuilder<boolean> => sql`
   exists (select from statistics.closed c where c.county = ${county} and c.organisation_id = ${id} and c.year >= ${year} and c.locked_at is not null)`
 
 /**

@@ -1,6 +1,7 @@
 /** Tests payments of 2 December 2026 that are reversed and recorded again on 10 March 2027. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { transferMember } from '#contract/directory/members'
 import { putCollection } from '#contract/membership/dues'
 import { setClock } from '#platform'
 import { createTestApp, type TestApp } from '#test-app'
@@ -8,12 +9,16 @@ import { recordStatusChange, settleMemberChanges } from '../../../test/drivers/c
 import { addDuesEntry, appointDuesClerks, assessDues, collectDues, fetchDuesLedger, publishDues } from '../../../test/drivers/dues.ts'
 import { registerMembers } from '../../../test/drivers/membership.ts'
 import { lockYear } from '../../../test/drivers/statistics.ts'
+import { smallTree } from '../../../test/harness/tree.ts'
 
 const paidOn = '2026-12-02'
 let testApp: TestApp
 
 beforeAll(async () => {
-  testApp = await createTestApp()
+  testApp = await createTestApp([
+    ...smallTree,
+    ...['误收党支部', '本村党支部'].map((name) => ({ name, kind: 'BRANCH' as const, above: '甲镇党委', county: '532530' })),
+  ])
 })
 afterAll(() => testApp.close())
 
@@ -36,7 +41,7 @@ async function createLedger(name: string) {
     body: { items: memberIds.map((memberId) => ({ memberId, until: '2026-12', fen: 1000 })), on },
   })
   const [payerId = '', otherId = ''] = ids.slice(4)
-  return { branch, clerk, payerId, otherId, request, reverseWrong: () => reverse(wrong?.entryId) }
+  return { branch, clerk, payerId, otherId, wrongId: ids[0] ?? '', request, reverseWrong: () => reverse(wrong?.entryId) }
 }
 
 test('a payment takes the day of a reversed one, up to the reversed amount', async () => {
@@ -67,12 +72,23 @@ test('a member who left more than three months ago can get the reversed payment'
   expect((await publishDues(clerk, branch, 2026)).kinds.DUES).toBe(4000)
 })
 
-test('the day of a reversed payment is refused once its year is locked', async () => {
+test('in a locked year, the reversal and the new payment both count in the open one', async () => {
   const { branch, clerk, payerId, request, reverseWrong } = await createLedger('乙村党支部')
-  await reverseWrong()
   await lockYear(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'), branch, 2026)
-  expect(await clerk.refusal(putCollection, request([payerId]))).toMatchObject({
-    code: 'DATES_DISAGREE',
-    detail: expect.stringContaining('未锁定'),
-  })
+  await reverseWrong()
+  await clerk.call(putCollection, request([payerId]))
+  expect([(await publishDues(clerk, branch, 2026)).kinds.DUES, (await fetchDuesLedger(clerk, branch)).money?.balance]).toEqual([4000, 4000])
+})
+
+test('a branch records its member’s payment on its day once the wrong branch has reversed it', async () => {
+  const wrong = await createLedger('误收党支部')
+  const own = await createLedger('本村党支部')
+  const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  const params = { organisationId: testApp.node('甲镇党委').id, memberId: wrong.wrongId }
+  await admin.call(transferMember, { params, body: { branchId: own.branch.id, since: '2027-03-10' } })
+  expect((await own.clerk.refusal(putCollection, own.request([own.payerId]))).detail).toContain('尚可补记0.00元')
+  await wrong.reverseWrong()
+  await own.clerk.call(putCollection, own.request([wrong.wrongId]))
+  expect((await own.clerk.refusal(putCollection, own.request([own.payerId]))).detail).toContain('尚可补记0.00元')
+  expect((await publishDues(own.clerk, own.branch, 2026)).kinds.DUES).toBe(5000)
 })

@@ -2,7 +2,6 @@
 import { advisoryLock, type Context, type Node, sql, validationError } from '#platform'
 import { addMonths, formatDayWithYear, formatFenAsYuan, ruleInteger } from '#rules'
 import { ruleContextAt } from './accounts.ts'
-import { isYearLocked } from './entries.ts'
 
 /** The day of a reversed payment. `fen` is the part of the reversed amount that has not been recorded again. */
 export interface RebookingDay {
@@ -18,17 +17,21 @@ export const getEarliestPaymentDay = (ctx: Context, branch: Node): string =>
   addMonths(ruleContextAt(ctx, branch).on, -getMonthsBack(ctx, branch))
 
 /**
- * Lists the days before the earliest payment day on which the ledger has a reversed payment, in years that are not locked. A day's total
- * may return to the highest that it has been, so a reversal that was already rebooked frees nothing. Refunds of online payments do not count.
+ * Lists the days before the earliest payment day on which a payment was reversed: in this ledger, or in another for one of the branch's
+ * members, as after a voided transfer or merger. A day's total may return to the highest that it has been, so a reversal that was already
+ * rebooked frees nothing. Refunds of online payments do not count.
  */
 export const listRebookingDays = (ctx: Context, branch: Node): Promise<RebookingDay[]> =>
   ctx.query(sql<RebookingDay>`
     select day, (max(total) - sum(fen))::float8 as fen from (
       select p.on_day as day, e.fen, sum(e.fen) over (partition by p.on_day order by e.place) as total
-      from dues.entry e join dues.entry p on p.id = coalesce(e.reverses, e.id)
-      where e.organisation_id = ${branch.id} and e.kind = 'DUES' and e.way is distinct from 'ONLINE'
-        and p.on_day < ${getEarliestPaymentDay(ctx, branch)}) movement
-    group by day having min(fen) < 0 and not ${isYearLocked(branch, sql`extract(year from day)`)} order by day`)
+      from (
+        select id from dues.entry where organisation_id = ${branch.id}
+        union select unnest(array[r.id, r.reverses]) from members.member m join dues.entry r on r.member_id = m.id
+          where m.county = ${branch.county} and m.organisation_id = ${branch.id} and r.reverses is not null) counted
+      join dues.entry e on e.id = counted.id join dues.entry p on p.id = coalesce(e.reverses, e.id)
+      where e.kind = 'DUES' and e.way is distinct from 'ONLINE' and p.on_day < ${getEarliestPaymentDay(ctx, branch)}) movement
+    group by day having min(fen) < 0 order by day`)
 
 /**
  * Validates the day of a payment. For the day of a reversed payment it locks the ledger, so call it before locking accounts.
@@ -44,8 +47,8 @@ export async function checkPaymentDay(ctx: Context, branch: Node, on: string): P
   throw validationError(
     'DATES_DISAGREE',
     'body.on',
-    `请选择今天或最近${months}个月内的日期。冲销后补记的，可填原收款日期，但该年度须未锁定。`,
-    `Select today or a date in the last ${months} months. After a reversal, you can use that payment’s date unless its year is locked.`,
+    `请选择今天或最近${months}个月内的日期。冲销后补记的，可填原收款日期。`,
+    `Select today or a date in the last ${months} months. After a reversal, you can use that payment’s date.`,
   )
 }
 
