@@ -6,6 +6,7 @@ import {
   type Consequence,
   type Context,
   describeConsequences,
+  findAccountsBySubject,
   type Job,
   joinSentences,
   listConsequences,
@@ -25,7 +26,7 @@ import { queueConsequenceUndo } from './corrections/apply.ts'
 import { describeWrongDocuments, listWrongDocuments } from './corrections/documents.ts'
 import { restoreGroup, undoDeparture } from './corrections/stays.ts'
 import { findLocatedMember } from './currentStatus.ts'
-import { isRestructuring, listLedgerEntries, type StoredEntry, voidLedgerEntries } from './ledger.ts'
+import { isRestructuring, listLedgerEntries, type StoredEntry, type Voiding, voidLedgerEntries } from './ledger.ts'
 import { endBranchOffices } from './offices.ts'
 import { recountBranch } from './tallies.ts'
 
@@ -116,9 +117,7 @@ async function previewReturn(ctx: Context, change: RecordedNodeChange, rows: rea
 }
 
 /** Voids the two entries, and continues the stay in the former branch. */
-async function voidMove(ctx: Context, changeId: string, { departure, arrival }: NonNullable<MovedMember['move']>): Promise<void> {
-  const voiding = await ctx.get(sql<Record<'correctionId' | 'reason' | 'byName', string>>`
-    select id as correction_id, void_reason as reason, voided_by_name as by_name from organisations.change where id = ${changeId}`)
+async function voidMove(ctx: Context, voiding: Voiding, { departure, arrival }: NonNullable<MovedMember['move']>): Promise<void> {
   // An applicant's stay can end without an entry.
   const { endedOn } = await ctx.get(sql<{ endedOn: string | null }>`
     select case when every(valid_to is not null) then max(valid_to) end as ended_on from members.affiliation
@@ -154,11 +153,13 @@ async function returnMembers(ctx: Context, change: RecordedNodeChange, rows: rea
   await endBranchOffices(ctx, into.id, ids)
   await endSeats(ctx, ids, into.path, from.path, today)
   await movePosts(ctx, ids, 'MEMBER', into.id, from.id, on)
+  const voiding = await ctx.get(sql<Voiding>`
+    select id as correction_id, void_reason as reason, voided_by_name as by_name from organisations.change where id = ${change.id}`)
   for (const { id: subjectId, move, consequences } of returning) {
     const data = { from: into.id, fromCounty: into.county, on, outside: false, settles: false }
     ctx.emit({ type: 'members.member.transferred', county: from.county, nodeId: from.id, path: from.path, subjectId, data })
     if (move === undefined) continue
-    await voidMove(ctx, change.id, move)
+    await voidMove(ctx, voiding, move)
     for (const { id: nodeId, county, path } of [from, into])
       ctx.emit({ type: 'members.member.corrected', county, nodeId, path, subjectId, data: { since: on } })
     await queueConsequenceUndo(ctx, subjectId, consequences)
@@ -187,20 +188,14 @@ export const finishReturnJob = (services: Services): Job => ({
     if (member === undefined || from === undefined) return
     const documents = await listWrongDocuments(ctx, services, member, {}, { branch: await findNode(ctx, intoId), since })
     for (const document of documents) await document.revoke(ctx)
-    const accounts = await ctx.query(
-      sql<{ id: string }>`select id from platform.account where subject_id = ${memberId} and closed_at is null`,
-    )
+    const accounts = await findAccountsBySubject(ctx, [memberId])
     const back = { zh: `您的组织关系仍在${from.name}。`, en: `You still belong to ${from.name}.` }
-    await notifyAll(
-      ctx,
-      accounts.map((account) => account.id),
-      {
-        ...noticeOf({ id, kind, from }),
-        body: joinSentences([back, ...describeWrongDocuments(documents)]),
-        because: { zh: '涉及您的个人信息。', en: 'This concerns your record.' },
-        href: '/me',
-      },
-    )
+    await notifyAll(ctx, [...accounts.values()], {
+      ...noticeOf({ id, kind, from }),
+      body: joinSentences([back, ...describeWrongDocuments(documents)]),
+      because: { zh: '涉及您的个人信息。', en: 'This concerns your record.' },
+      href: '/me',
+    })
     ctx.after(() => services.forget())
   },
 })

@@ -10,7 +10,9 @@ export type LedgerTotals = Omit<z.output<typeof DuesPublication>, 'organisationN
 
 /** The receipt number: the entry's date and the last eight characters of its id. */
 const number = sql`to_char(e.on_day, 'YYYYMMDD') || '-' || upper(right(e.id::text, 8))`
-const isReversed = (entry: string) => sql`exists (select from dues.entry x where x.reverses = ${sql.ref(`${entry}.id`)})`
+/** SQL: has the entry with this alias been reversed? */
+export const isReversed = (entry: string): RawBuilder<unknown> =>
+  sql`exists (select from dues.entry x where x.reverses = ${sql.ref(`${entry}.id`)})`
 
 /** Lists entries, newest first. @param which an SQL condition on entry `e` */
 export const listEntries = (ctx: Context, which: RawBuilder<unknown>, limit: number | null = null): Promise<Entry[]> =>
@@ -41,15 +43,15 @@ export type NewEntry = Pick<Entry, 'id' | 'kind' | 'fen'> &
 export const countedOn = (entry: string): RawBuilder<string> =>
   sql`coalesce(${sql.ref(`${entry}.counted_on`)}, ${sql.ref(`${entry}.on_day`)})`
 
-/** SQL: the organisation's statistics of this year, or of a later one, are locked. */
-const isYearLocked = ({ county, id }: Pick<Node, 'id' | 'county'>, year: number): RawBuilder<boolean> => sql`
-  exists (select from statistics.closed c where c.county = ${county} and c.organisation_id = ${id} and c.year >= ${year} and c.locked_at is not null)`
-
 /**
  * Returns the day on which a new entry counts. A clerk's reversal of dues counts with that payment, because it can be recorded again with
  * its day. Other entries cannot, and a refund really happens today. In a year whose statistics are locked, an entry counts today.
  */
-async function findCountedDay(ctx: Context, book: Pick<Node, 'id' | 'county'>, { kind, way, onDay, reverses }: NewEntry): Promise<string> {
+async function findCountedDay(
+  ctx: Context,
+  { county, id }: Pick<Node, 'id' | 'county'>,
+  { kind, way, onDay, reverses }: NewEntry,
+): Promise<string> {
   const today = dayOf(ctx.now)
   const reversed =
     reverses && kind === 'DUES' && way !== 'ONLINE'
@@ -57,7 +59,8 @@ async function findCountedDay(ctx: Context, book: Pick<Node, 'id' | 'county'>, {
       : undefined
   const day = reversed?.day ?? onDay ?? today
   if (day.slice(0, 4) === today.slice(0, 4)) return day
-  const locked = await ctx.find(sql`select where ${isYearLocked(book, Number(day.slice(0, 4)))}`)
+  const locked = await ctx.find(sql`
+    select from statistics.closed where county = ${county} and organisation_id = ${id} and year >= ${Number(day.slice(0, 4))} and locked_at is not null`)
   return locked === undefined ? day : today
 }
 

@@ -10,10 +10,11 @@ import {
   sql,
   type UndoPreview,
 } from '#platform'
+import { isReversed } from './entries.ts'
 
 const idsOf = (rows: readonly Consequence[]): unknown[] => rows.map(({ record }) => record['id'])
 
-const isStanding = sql<boolean>`e.reverses is null and not exists (select from dues.entry r where r.reverses = e.id)`
+const isStanding = sql<boolean>`e.reverses is null and not ${isReversed('e')}`
 
 /** The successor may have remitted or spent the money that it must give back, or collected more from the members who return. */
 async function previewReturn(ctx: Context, { from, into, on }: NodeChange, rows: readonly Consequence[]): Promise<Partial<UndoPreview>> {

@@ -1,5 +1,6 @@
 /** Finds the payments for months in which the member was already dead. A death that is entered late, or wrongly, leaves them behind. */
 import { type QualityRule, sql } from '#platform'
+import { isReversed } from './entries.ts'
 
 export const paidAfterDeathRule: QualityRule = {
   key: 'dues.paidAfterDeath',
@@ -16,7 +17,7 @@ export const paidAfterDeathRule: QualityRule = {
     from members.member m join dues.entry e on e.member_id = m.id, lateral (
       select kind, on_day from members.change where county = m.county and member_id = m.id and (kind = 'DIED' or gain <> 0) order by place desc limit 1) latest
     where (m.county, m.organisation_id) in (${nodes}) and m.stage = 'FORMER' and latest.kind = 'DIED'
-      and e.kind = 'DUES' and e.reverses is null and not exists (select from dues.entry r where r.reverses = e.id)
+      and e.kind = 'DUES' and e.reverses is null and not ${isReversed('e')}
       and exists (
         select from jsonb_to_recordset(e.months) as p(month text, fen bigint) where p.fen > 0 and to_date(p.month, 'YYYY-MM') >= latest.on_day)`,
   link: (nodeId) => `/o/${nodeId}/dues?part=money`,
