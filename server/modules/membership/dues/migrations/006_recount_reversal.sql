@@ -5,4 +5,3 @@ language sql security definer set search_path = pg_catalog as $$
     and starts_with(r.path, nullif(current_setting('app.scope', true), ''))
 $$;
 comment on function dues.recount_reversal is 'Makes a reversal of dues in the caller''s scope count on the day of its payment. The web side has no policy for updating an entry.';
-comment on column dues.assessment.anew is 'For an assessment: the earlier ones no longer apply. For a relief: this row voids the relief from whose id its own is derived.';
