@@ -40,8 +40,8 @@ export function formatArticle(article: string): LocalizedText {
       en: ` Art. ${range[1]}–${range[2]}`,
     }
   }
-  if (!/^\d+(,\d+)*$/.test(article)) return { zh: '', en: '' }
-  const numbers = article.split(',')
+  if (!/^\d+(, ?\d+)*$/.test(article)) return { zh: '', en: '' }
+  const numbers = article.split(/, ?/)
   return { zh: numbers.map((n) => `第${toChineseNumeral(Number(n))}条`).join('、'), en: ` Art. ${numbers.join(', ')}` }
 }
 
@@ -90,7 +90,7 @@ export function sourceAppliesIn(version: Rule, province: string | undefined): bo
 
 export interface CitedDocument {
   title: LocalizedText
-  /** As a rule stores it: `11`, `5,6`, `34-36` or `ch.2`. Empty if no article has been verified. */
+  /** As a rule stores it: `11`, `5,6`, `5, 6`, `34-36` or `ch.2`. Empty if no article has been verified. */
   article: string
 }
 

@@ -1,7 +1,7 @@
 /** Tests the rule catalogue, local overrides and citations. */
 import { afterEach, describe, expect, test } from 'vitest'
 import catalogue from './rules.json' with { type: 'json' }
-import { citationOf, cite, toChineseNumeral } from './cite.ts'
+import { citationOf, cite, formatArticle, toChineseNumeral } from './cite.ts'
 import { type DutyContext, calculateDuties, nextRecalculationDay } from './party-life/duties.ts'
 import { type FloatFacts, floatClocks } from './party-life/floatClocks.ts'
 import { minTracingMethods } from './party-life/floating.ts'
@@ -284,6 +284,15 @@ describe('a citation', () => {
     expect(citationOf('MEM-DISCIPLINE')).toBe('《中国共产党纪律处分条例》第八条、第十条')
     expect(citationOf('SVC-PROMISE')).toBe('《安阳市政务服务条例》第二十五条至第二十九条（外地规定，仅供参考）')
     expect(citationOf('MEM-JOIN-DATE')).toBe('《中国共产党党员教育管理工作条例》第二十四条、《中国共产党发展党员工作细则》')
+  })
+
+  test('names the articles of every rule, except those that are not plain article numbers', () => {
+    const omitted = allRules().flatMap(({ article }) => (article && formatArticle(article).zh === '' ? article : []))
+    expect(omitted.toSorted()).toEqual(['32(4)', '8.4', '安阳52', '济南24;安阳50'])
+    expect(cite('SVC-CASE')).toEqual({
+      zh: '《行政许可法》第三十二条、第四十二条、第四十四条',
+      en: expect.stringMatching(/ Art\. 32, 42, 44$/),
+    })
   })
 
   test('follows the edition in force, while the version id stays', () => {
