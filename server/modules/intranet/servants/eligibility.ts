@@ -5,8 +5,9 @@ import { listAdmonishedIds } from '#modules/intranet/cadres'
 import { DomainError, sql, type TableRow, type TaskSource } from '#platform'
 import { civilServantProcedures } from '#procedures/intranet'
 import { selectedId } from './decide.ts'
+import { evaluatePerson } from './evaluatePerson.ts'
 import { loadOfficeData } from './list.ts'
-import { evaluatePerson, personEvaluators } from './personEvaluators.ts'
+import { personEvaluators } from './personEvaluators.ts'
 
 const openingFields = civilServantProcedures.flatMap(({ forms }) => Object.keys(forms['ask'] ?? {}))
 
