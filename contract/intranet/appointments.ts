@@ -105,8 +105,8 @@ export const analyzeLeadership = operation({
   summary: { zh: '分析领导班子在模拟调整前后的结构（不保存）', en: 'Analyse a leading body before and after simulated moves' },
   access: keeping,
   params,
-  /** Without `unitId`, the leading positions of all units. */
-  body: z.strictObject({ unitId: Id.optional(), moves: z.array(Move).max(maxMoves).default([]) }),
+  /** Without `unitId`, the leading positions of all units. Both states are as of `plannedOn`, by default today. */
+  body: z.strictObject({ unitId: Id.optional(), moves: z.array(Move).max(maxMoves).default([]), plannedOn: Day.optional() }),
   returns: z.object({
     places: z.int(),
     before: Team,

@@ -1,7 +1,7 @@
 /** Analysis of a leading body (班子分析), with a simulation beside it. Once moves are checked, each chart shows before and after. */
 import { Button } from 'antd'
 import { useState } from 'react'
-import { analyzeLeadership, type Move } from '#contract/intranet/appointments'
+import { analyzeLeadership } from '#contract/intranet/appointments'
 import type { ReturnsOf } from '#contract/operation'
 import { DataTable } from '../../console/ui/list/DataTable.tsx'
 import { FilterFields, useFilters } from '../../console/ui/list/filters.tsx'
@@ -14,7 +14,7 @@ import { useOperation } from '../../shared/query.ts'
 import { Empty } from '../../shared/states.tsx'
 import { Watermark } from '../rights/Watermark.tsx'
 import { useOffice } from '../servants/office.ts'
-import { MoveSimulation } from './MoveSimulation.tsx'
+import { type MovePlan, MoveSimulation } from './MoveSimulation.tsx'
 import './appointments.css'
 
 type Analysis = ReturnsOf<typeof analyzeLeadership>
@@ -24,25 +24,25 @@ export function LeadershipPage() {
   const { organisationId, units } = useOffice()
   const filters = useFilters({ unit: { type: 'one of', label: t('appointments.unit'), none: t('appointments.allUnits'), ...units } })
   /** Undefined while the simulation is closed. */
-  const [moves, setMoves] = useState<Move[]>()
-  const body = { unitId: filters.chosen.unit, moves: moves ?? [] }
+  const [plan, setPlan] = useState<MovePlan>()
+  const body = { unitId: filters.chosen.unit, moves: [], ...plan }
   const request = useOperation(analyzeLeadership, { params: { organisationId }, body }, { keep: true })
   const simulation = {
     key: 'moves',
     title: t('appointments.simulate'),
-    body: <MoveSimulation organisationId={organisationId} onChecked={setMoves} />,
+    body: <MoveSimulation organisationId={organisationId} onChecked={setPlan} />,
   }
   return (
     <SplitView
-      record={moves === undefined ? null : simulation}
-      onClose={() => setMoves(undefined)}
+      record={plan === undefined ? null : simulation}
+      onClose={() => setPlan(undefined)}
       list={
         <>
           <div className="toolbar">
             <FilterFields {...filters} />
             <span className="toolbar-end">
               <Button onClick={() => print()}>{t('batches.analysis.print')}</Button>
-              <Button type="primary" onClick={() => setMoves(moves ?? [])}>
+              <Button type="primary" onClick={() => setPlan(plan ?? { moves: [] })}>
                 {t('appointments.simulate')}
               </Button>
             </span>

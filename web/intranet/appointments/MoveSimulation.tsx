@@ -25,10 +25,15 @@ const tones = { BARS: 'bad', ASKS: 'wait', NOTE: 'calm' } as const
 /** A move, with the same fields as the motion form. */
 type Move = { key: number; candidate?: Chosen | undefined; position?: Chosen | undefined; leaves?: Chosen | undefined; keeps: boolean }
 
+export interface MovePlan {
+  moves: MoveRequest[]
+  plannedOn?: string | undefined
+}
+
 interface MoveSimulationProps {
   organisationId: string
-  /** Called with the moves after each check. */
-  onChecked?: (moves: MoveRequest[]) => void
+  /** Called with the moves and their day after each check. */
+  onChecked?: (plan: MovePlan) => void
 }
 
 export function MoveSimulation({ organisationId, onChecked }: MoveSimulationProps) {
@@ -58,8 +63,9 @@ export function MoveSimulation({ organisationId, onChecked }: MoveSimulationProp
       : [],
   )
   async function check() {
-    setResult(await simulation.run({ params: { organisationId }, body: { moves: movesToCheck, plannedOn } }))
-    onChecked?.(movesToCheck)
+    const plan = { moves: movesToCheck, plannedOn }
+    setResult(await simulation.run({ params: { organisationId }, body: plan }))
+    onChecked?.(plan)
   }
   if (isProposing) {
     const named = movesToCheck.map((move) => ({

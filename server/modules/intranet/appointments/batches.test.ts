@@ -69,6 +69,19 @@ test('the analysis shows structure, vacancies, terms and retirements before and 
   })
 })
 
+test('the analysis is as of the planned day', async () => {
+  const body = { unitId: ids.get('甲县财政局'), moves: [move('马丽娟', '甲县财政局局长')], plannedOn: '2020-01-01' }
+  const { before, after, charts } = await officer.call(analyzeLeadership, { params: office, body })
+  expect(before.members).toMatchObject([
+    { name: '杨建国', age: 52, years: 4 },
+    { name: '马丽娟', age: 37 },
+  ])
+  expect(after.members[1]).toMatchObject({ name: '马丽娟', title: '甲县财政局局长', years: 0 })
+  expect(charts.find(({ key }) => key === 'places')).toMatchObject({ before: [3, 2, 1, 0], after: [3, 2, 2, 1] })
+  const { fields } = await officer.refusal(analyzeLeadership, { params: office, body: { plannedOn: '2026-05-01' } })
+  expect(fields).toMatchObject([{ path: 'body.plannedOn' }])
+})
+
 test('a move to a lower position is pointed out', async () => {
   const { findings } = await officer.call(simulateMoves, { params: office, body: { moves: [move('张德贵', '勐拉镇副镇长')] } })
   expect(findings).toMatchObject([{ weight: 'NOTE', sentence: { zh: expect.stringContaining('低于张德贵现任职务的层次') } }])
@@ -161,4 +174,15 @@ test('a person imported with a short unit name and no dates is assessed for last
   })
   const { body } = await officer.ask(batches.getBatchPaper, { params, query: { paper: 'NOTICE' } })
   expect(readWord(body as Buffer)).toContain('\n甲县审计局、勐拉镇：')
+})
+
+test('a woman who would move to the county level retires at 60 in the analysis', async () => {
+  const file = [...positionRows.slice(0, 1), ['甲县人民政府', 10, '副县长', '副处级', 1]]
+  await importFile(testApp, officer, { kind: 'personnel', variant: 'positions', into: testApp.node('甲县委'), file })
+  const { items } = await officer.call(getEstablishment, { params: office })
+  const positionId = items.find(({ title }) => title === '甲县人民政府副县长')?.id ?? ''
+  const body = { moves: [{ ...move('杨美芳'), positionId }] }
+  const { before, after } = await officer.call(analyzeLeadership, { params: office, body })
+  const months = [before, after].map(({ members }) => members.find(({ name }) => name === '杨美芳')?.retiresIn)
+  expect(months).toEqual(['2047-07', '2049-07'])
 })

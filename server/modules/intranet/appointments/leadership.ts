@@ -3,13 +3,19 @@ import { listMinorityCodes } from '#contract/codes'
 import type { analyzeLeadership } from '#contract/intranet/appointments'
 import { educationTiers, sexes } from '#contract/intranet/personnel'
 import type { ReturnsOf } from '#contract/operation'
-import { educationIndexOf, findPostStart, heightOfFact, listCadreFacts, listCadreFiles, logCadreListAccess } from '#modules/intranet/cadres'
+import {
+  educationIndexOf,
+  findPostStart,
+  findRetirement,
+  listCadreFacts,
+  listCadreFiles,
+  logCadreListAccess,
+} from '#modules/intranet/cadres'
 import { type Call, type Context, DomainError, type LocalizedText, type Services } from '#platform'
 import { yearsOld } from '#rules'
 import { leavesSeat, maxTenureYears, type Move } from '#rules/appointment'
-import { heightOf, retirementOf } from '#rules/grades'
-import { readMoves } from './establishment.ts'
-import { listOwnAndKinFileIds, loadStaffing, rankOfLevel, type Staffing, textOf } from './staffing.ts'
+import { loadPlannedStaffing, readMoves } from './establishment.ts'
+import { listOwnAndKinFileIds, type Staffing, textOf } from './staffing.ts'
 
 type Analysis = ReturnsOf<typeof analyzeLeadership>
 type Seat = Staffing['seats'][number]
@@ -19,6 +25,8 @@ interface Tenure {
   id: string
   seat: Seat
   since: string | null
+  /** The person's facts once the moves are made. */
+  facts: Parameters<typeof findRetirement>[1]
 }
 
 const unknown = { zh: '不详', en: 'Unknown' }
@@ -26,8 +34,16 @@ const yearsAhead = 5
 const bothLanguages = (text: string): LocalizedText => ({ zh: text, en: text })
 
 /** Lists who holds these positions once the moves are made, in the order of the positions. */
-function listTenures({ holders, now, factsOfKind, when }: Staffing, seats: readonly Seat[], moves: readonly Move[]): Tenure[] {
+function listTenures(staffing: Staffing, seats: readonly Seat[], moves: readonly Move[]): Tenure[] {
+  const { holders, now, factsOf, factsOfKind, when } = staffing
   const stays = (id: string, seatId: string | null) => moves.every((move) => move.holderId !== id || !leavesSeat(move, seatId))
+  const factsAfterMoves = (id: string): Tenure['facts'] => [
+    ...factsOf(id).filter(({ kind, positionId }) => kind !== 'OFFICE' || stays(id, positionId)),
+    ...moves.flatMap(({ holderId, seatId }) => {
+      const position = holderId === id ? staffing.seats.find((seat) => seat.id === seatId)?.position : undefined
+      return position ? { kind: 'OFFICE' as const, from: when.on, until: null, unitId: null, answers: { level: position.level } } : []
+    }),
+  ]
   const all = [
     ...holders.flatMap(({ id }) =>
       now(id, 'OFFICE').flatMap((fact) =>
@@ -37,28 +53,25 @@ function listTenures({ holders, now, factsOfKind, when }: Staffing, seats: reado
     ...moves.map(({ holderId, seatId }) => ({ id: holderId, positionId: seatId, since: when.on })),
   ]
   const bySeat = Map.groupBy(all, ({ positionId }) => positionId)
-  return seats.flatMap((seat) => (bySeat.get(seat.id) ?? []).map(({ id, since }) => ({ id, seat, since })))
+  return seats.flatMap((seat) => (bySeat.get(seat.id) ?? []).map(({ id, since }) => ({ id, seat, since, facts: factsAfterMoves(id) })))
 }
 
 async function loadDescriber(ctx: Context, call: Call<typeof analyzeLeadership>, staffing: Staffing, ids: readonly string[]) {
   const files = new Map((await listCadreFiles(ctx, call.node)).map((file) => [file.id, file]))
   const education = Map.groupBy(await listCadreFacts(ctx, call.node, ['EDUCATION'], ids), ({ cadreId }) => cadreId)
-  const today = staffing.when.on
-  return ({ id, seat, since }: Tenure) => {
+  const { on } = staffing.when
+  return ({ id, seat, since, facts }: Tenure) => {
     const { name = '', sex = 'MALE' } = files.get(id) ?? {}
     const { bornOn, ethnicity, joinedOn, otherParty } = staffing.particulars(id)
-    const isSenior =
-      seat.rung >= rankOfLevel('COUNTY_DEPUTY') || staffing.now(id, 'GRADE').some((fact) => heightOfFact(fact) >= heightOf('COUNTY_DEPUTY'))
-    const retiresAs = sex === 'MALE' ? 'MAN' : isSenior ? 'SENIOR_WOMAN' : 'WOMAN'
     return {
       id,
       name,
       title: seat.name,
       sex,
-      age: bornOn === undefined ? null : yearsOld(textOf(bornOn), today),
-      years: since === null ? null : yearsOld(since, today),
-      retiresIn: bornOn === undefined ? null : retirementOf(textOf(bornOn), retiresAs).month,
-      education: educationIndexOf((education.get(id) ?? []).filter(({ until }) => (until ?? today) <= today)),
+      age: bornOn === undefined ? null : yearsOld(textOf(bornOn), on),
+      years: since === null ? null : yearsOld(since, on),
+      retiresIn: findRetirement(sex, facts, on)?.month ?? null,
+      education: educationIndexOf((education.get(id) ?? []).filter(({ until }) => (until ?? on) <= on)),
       isMinority: ethnicity === undefined ? null : listMinorityCodes().some((code) => code === ethnicity),
       isMember: joinedOn !== undefined || /^(中共|中国共产党|共产)?(正式|预备)?党员$/.test(textOf(otherParty)),
     }
@@ -126,7 +139,7 @@ function listBreakdowns({ when }: Staffing): Breakdown[] {
 /** @throws DomainError NOT_FOUND for another office's unit, and the errors of a simulation */
 export async function getLeadershipAnalysis(ctx: Context, services: Services, call: Call<typeof analyzeLeadership>): Promise<Analysis> {
   const { node, body } = call
-  const staffing = await loadStaffing(ctx, node)
+  const staffing = await loadPlannedStaffing(ctx, node, body.plannedOn)
   if (body.unitId !== undefined && !staffing.units.some(({ id }) => id === body.unitId)) throw new DomainError('NOT_FOUND')
   const moves = await readMoves(ctx, services, node, staffing, body.moves)
   const seats = staffing.seats.filter(({ leads, abolished, unitId }) => leads && !abolished && unitId === (body.unitId ?? unitId))
