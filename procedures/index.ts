@@ -84,7 +84,7 @@ export {
   correctionStep,
 } from './engine/procedure.ts'
 export { findVoidingRemedy, isEffective, parseVoidedName, toVoidedName, voidingStep } from './engine/voiding.ts'
-export { type SearchKeys, buildSearchKeys, searchByKeys } from './engine/search.ts'
+export { type SearchKeys, buildSearchKeys, searchByKeys, serviceShortNames } from './engine/search.ts'
 export { convertCoordinates, toCgcs2000 } from './engine/coordinateSystems.ts'
 export { parseGeoJsonBoundaries } from './engine/geojson.ts'
 export {

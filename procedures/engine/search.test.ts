@@ -12,3 +12,7 @@ test.each(['低保', 'dibao'])('%s finds the item with this short name before on
   const found = searchByKeys(items, query, ([zh, spelt]) => buildSearchKeys({ zh, en: '' }, undefined, spelt))
   expect(found.map(([name]) => name)).toEqual(['最低生活保障', '低保边缘家庭认定'])
 })
+
+test.each(['五保', '特困供养'])('%s finds the item with this short name', (query) => {
+  expect(searchByKeys(['特困人员救助供养'], query, (zh) => buildSearchKeys({ zh, en: '' }))).toHaveLength(1)
+})

@@ -7,12 +7,14 @@ const normalize = (text: string) => text.replaceAll(/[\s'’]/g, '').toLowerCase
 /** What people type for the formal terms of the service guides. */
 const everydayWords = Object.entries({ 丢失: '丢了', 损毁: '坏了', 就医: '看病', 子女: '孩子', 儿童: '孩子', 新生儿: '孩子' })
 
-/** Short names that are no part of the item's name, with their pinyin. Without them, 低保 finds only 低保边缘家庭认定. */
-const shortNames = new Map([
-  ['最低生活保障', ['低保', 'dibao', 'db']],
-  ['特困人员救助供养', ['五保', 'wubao']],
-  ['城乡居民医保参保登记', ['新农合', 'xinnonghe']],
-])
+/** Short names that are no part of a service's name. Without them, 低保 finds only 低保边缘家庭认定. Imports accept them too. */
+export const serviceShortNames: readonly [code: string, name: string, shortNames: readonly string[], pinyin: string][] = [
+  ['minimum-living', '最低生活保障', ['低保', '城乡低保'], 'dibao db'],
+  ['destitute-support', '特困人员救助供养', ['五保', '特困供养'], 'wubao'],
+  ['resident-health-insurance', '城乡居民医保参保登记', ['新农合'], 'xinnonghe'],
+]
+
+const shortNameKeys = new Map(serviceShortNames.map(([, name, shortNames, pinyin]) => [name, [...shortNames, ...pinyin.split(' ')]]))
 
 const toEverydayWords = (text: string): string =>
   everydayWords.reduce((result, [formal, everyday]) => result.replaceAll(formal, everyday), text)
@@ -27,7 +29,7 @@ export interface SearchKeys {
  * @param spelt the name in pinyin and as initials, separated by spaces
  */
 export const buildSearchKeys = (name: LocalizedText, about?: LocalizedText, spelt = ''): SearchKeys => ({
-  names: [name.zh, name.en, ...spelt.split(' '), ...(shortNames.get(name.zh) ?? [])].map(normalize),
+  names: [name.zh, name.en, ...spelt.split(' '), ...(shortNameKeys.get(name.zh) ?? [])].map(normalize),
   about: normalize(`${name.zh}|${name.en}|${about?.zh ?? ''}|${about?.en ?? ''}|${toEverydayWords(about?.zh ?? '')}`),
 })
 

@@ -15,6 +15,7 @@ import {
   writeStandard,
 } from '#modules/public-services/services'
 import { type Context, sql, versionOf } from '#platform'
+import { serviceShortNames } from '#procedures'
 import { listExpectedKinds, type Service } from '#procedures/services'
 import { isPoorerValue } from '#rules'
 import type { ImportDefinition, ImportRun, RowResult } from '../definition.ts'
@@ -31,18 +32,9 @@ interface StandardUndo {
 
 type Plan = RowResult<never> & { change?: { id: string; input: StandardInput; before: StandardInput | null } }
 
-/** Abbreviations in offices' own tables that are not a part of the item's name, with the item's code. */
-const abbreviations = new Map([
-  ['低保', 'minimum-living'],
-  ['城乡低保', 'minimum-living'],
-  ['五保', 'destitute-support'],
-  ['特困供养', 'destitute-support'],
-  ['新农合', 'resident-health-insurance'],
-])
-
-/** Finds the service with this name, abbreviation or code, or else the only one whose name contains it. */
+/** Finds the service with this name, short name or code, or else the only one whose name contains it. */
 function findService({ services }: StandardScope, written: string): [code: string, service: Service] | undefined {
-  const text = abbreviations.get(compact(written)) ?? compact(written)
+  const text = serviceShortNames.find(([, , shortNames]) => shortNames.includes(compact(written)))?.[0] ?? compact(written)
   const exact = [...services].filter(([code, service]) =>
     [code, service.code, compact(service.name.zh), compact(service.name.en)].includes(text),
   )
