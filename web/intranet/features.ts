@@ -11,6 +11,8 @@ import { areas } from '../console/ui/areas.ts'
 
 const intranetFeatures: Feature[] = [appointments, files, judging, rights, roster, servants]
 const sharedPages = ['today', 'organisation', 'members', 'rules', 'exchange', 'holidays', 'status', 'selfcheck']
+/** Pages in the shared areas whose operations the intranet does not serve. */
+const extranetPages = ['assessing', 'carry', 'linkedAccounts', 'privacyRequests']
 
 /** The intranet has its own page at the address of the console's importer, and has no export jobs. */
 export const features: Feature[] = [
@@ -20,4 +22,6 @@ export const features: Feature[] = [
 
 /** Whether a page exists on the intranet. */
 export const isAvailable = (id: string, { area }: Page): boolean =>
-  sharedPages.includes(id) || area === areas.safety || area === areas.me || intranetFeatures.some(({ pages }) => id in pages)
+  sharedPages.includes(id) ||
+  ((area === areas.safety || area === areas.me) && !extranetPages.includes(id)) ||
+  intranetFeatures.some(({ pages }) => id in pages)

@@ -3,8 +3,15 @@ import { useSession } from '../../shared/session.tsx'
 import type { Area } from './areas.ts'
 import { type PageId, pagesFor } from './navigation.ts'
 
-/** Permissions that do not apply on the intranet, which has a read-only copy of the organisation tree and the roster. */
-const extranetOnly: readonly Permission[] = ['write:member', 'change:organisation', 'correct:organisation', 'approve:organisation']
+/** Permissions that do not apply on the intranet, which has no meetings and only a read-only copy of the tree and the roster. */
+const extranetOnly: readonly Permission[] = [
+  'read:gathering',
+  'reveal:member',
+  'write:member',
+  'change:organisation',
+  'correct:organisation',
+  'approve:organisation',
+]
 
 /**
  * Returns a permission check for the current post. Pass `organisationId` for permissions that a committee has only for itself. This only
