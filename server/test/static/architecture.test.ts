@@ -72,8 +72,8 @@ function isEntryPoint(path: string, component: string): boolean {
   if (component === 'witness' || component === 'docx') return path === `${component}/index.ts`
   if (component === 'video') return path === 'server/video/index.ts'
   if (component === 'contract') return /^contract\/([a-z-]+\/)?\w+\.ts$/.test(path)
-  // Worker threads import only the errors: the whole platform takes them over a second and 100 MB to load.
-  if (component === 'platform') return /^server\/platform\/(index|runtime\/(errors|clock))\.ts$/.test(path)
+  // Worker threads import only the errors or PDFium: the whole platform takes them over a second and 100 MB to load.
+  if (component === 'platform') return /^server\/platform\/(index|runtime\/(errors|clock)|files\/pdfium\/index)\.ts$/.test(path)
   // `npm run import:check` loads only this file of its module, to start without the platform.
   if (path === 'server/modules/administration/imports/fileCheck.ts') return true
   if (component.startsWith('#')) return path === `${folderOf(component.slice(1))}/index.ts`

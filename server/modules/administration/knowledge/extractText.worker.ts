@@ -1,7 +1,7 @@
 /** Worker thread that extracts the text of a PDF or .docx file. */
 import { parentPort } from 'node:worker_threads'
-import { PDFiumLibrary } from '@hyzyla/pdfium'
 import { type DocxBlock, readDocxBlocks } from '#docx'
+import { flattenPage, openPdf } from '#platform/pdfium'
 import { removePageMargins, toLines } from './paragraphs.ts'
 import { readPageText } from './pdfText.ts'
 import { formatBlocks } from './tables.ts'
@@ -13,11 +13,10 @@ export interface FileText {
   watermark?: string
 }
 
-const pdfium = await PDFiumLibrary.init()
-
 async function readPdf(bytes: Uint8Array): Promise<FileText> {
-  const document = await pdfium.loadDocument(bytes)
-  const pages = Array.from(document.pages(), (page) => {
+  const document = await openPdf(bytes)
+  const pages = Array.from(document.pages(), (original) => {
+    const page = flattenPage(document, original)
     const text = readPageText(page)
     page.close()
     return text

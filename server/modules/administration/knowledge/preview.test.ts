@@ -3,6 +3,7 @@ import { buffer } from 'node:stream/consumers'
 import { zipSync } from 'fflate'
 import PdfKit from 'pdfkit'
 import { expect, test } from 'vitest'
+import { createOnePagePdf, toUtf16Hex } from '../../../test/fixtures/pdf.ts'
 import { previewFile } from './preview.ts'
 
 const firstPage = [
@@ -40,6 +41,13 @@ const readArticles = async (file: string | Uint8Array) =>
 
 test('a PDF loses its wraps and page numbers, and a wrapped cross-reference starts no article', async () => {
   expect(await previewFile(await createPdf([firstPage, secondPage, []]))).toEqual({ ...expected, unreadParts: 1, warnings: ['PDF_TABLES'] })
+})
+
+test('a PDF is read with its filled fields, also if its font is not embedded', async () => {
+  const content = `BT /F 12 Tf 20 100 Td ${toUtf16Hex('烘干补贴的标准为：')} Tj ET`
+  const value = toUtf16Hex('\uFEFF每亩三百元。')
+  const annotation = `<</Type/Annot/Subtype/Widget/FT/Tx/T(rate)/F 4/Rect[128 96 300 112]/DA(/F 12 Tf)/V${value}>>`
+  expect(await readArticles(createOnePagePdf({ content, annotation }))).toEqual(['|烘干补贴的标准为：每亩三百元。'])
 })
 
 test('text is read in UTF-8, UTF-16 and GBK', async () => {
