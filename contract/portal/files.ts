@@ -8,6 +8,9 @@ export const File = z.object({ id: Id, name: z.string(), mediaType: z.string(), 
 /** For the `accept` attribute of a file input whose upload has `allow: 'office'`. */
 export const officeExtensions = '.docx,.doc,.wps,.xlsx,.xls,.et'
 
+/** A photo of 200 megapixels has up to about 60 MB, and is stored downscaled. */
+export const uploadLimits = { pictureMegabytes: 80, otherMegabytes: 20 } as const
+
 export const putFile = operation({
   id: 'files.putFile',
   method: 'PUT',
@@ -20,7 +23,7 @@ export const putFile = operation({
     allow: z.enum(['office']).optional().describe('`office` also accepts Word and Excel files without macros'),
   }),
   bodyType: 'bytes',
-  bodyLimit: 20 * 1024 * 1024,
+  bodyLimit: uploadLimits.pictureMegabytes * 1024 * 1024,
   returns: File,
   fails: ['FILE_NOT_READABLE', 'FILE_TYPE_REFUSED', 'TOO_LARGE', 'QUOTA_FULL', 'ID_TAKEN'],
 })

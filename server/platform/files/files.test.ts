@@ -103,11 +103,21 @@ describe('a picture', () => {
   })
 
   test('with too many pixels is rejected before decoding', async () => {
-    const bomb = await sharp({ create: { width: 8000, height: 8000, channels: 3, background: '#000' } })
+    const bomb = await sharp({ create: { width: 9000, height: 9000, channels: 3, background: '#000' } })
       .png()
       .toBuffer()
     expect(bomb.length).toBeLessThan(1_000_000)
-    expect(await upload(bomb)).toMatchObject({ status: 400, body: { code: 'FILE_NOT_READABLE' } })
+    expect(await upload(bomb)).toMatchObject({
+      status: 400,
+      body: { code: 'FILE_NOT_READABLE', detail: expect.stringContaining('（9000×9000），超过 8000 万像素') },
+    })
+  })
+
+  test('of 60 MB with a film appended, like a motion photo, is stored as a still', async () => {
+    const film = Buffer.concat([await createTaggedAudio('mp4', 'secret'), Buffer.alloc(60 * 1024 ** 2)])
+    const stored = await download(idOf(await upload(Buffer.concat([await photo(), film]))))
+    expect(await sharp(stored).metadata()).toMatchObject({ format: 'jpeg', width: 40, height: 20 })
+    expect(stored.includes('ftyp')).toBe(false)
   })
 })
 

@@ -4,6 +4,7 @@
  */
 import { parentPort } from 'node:worker_threads'
 import {
+  ADTS,
   BufferSource,
   BufferTarget,
   Conversion,
@@ -32,9 +33,9 @@ export type StripResult = { mediaType: string; content: Uint8Array } | 'FORMAT' 
 // File errors are reported to the uploader instead of the log.
 Logging.level = LogLevel.Silent
 
-const formats = [MP4, QTFF, WEBM, MATROSKA, MP3, WAVE, OGG]
+const formats = [MP4, QTFF, WEBM, MATROSKA, MP3, WAVE, OGG, ADTS]
 
-/** Chooses the output format; recordings of iPhones (MOV) and old telephones (3GP) become MP4. */
+/** Chooses the output format; recordings of iPhones (MOV), Android recorders (AAC) and old telephones (3GP) become MP4. */
 async function chooseOutputFormat(input: Input) {
   const format = await input.getFormat()
   if (format === MP3) return { type: 'mpeg', output: new Mp3OutputFormat() }
@@ -56,7 +57,9 @@ async function stripMetadata(upload: Uint8Array): Promise<StripResult> {
     }
     const output = new Output({ format, target })
     const conversion = await Conversion.init({ input, output, tags: {}, copy: { mode: 'forced', shiftTolerance: Infinity } })
-    if (!conversion.isValid || conversion.discardedTracks.length > 0) return 'FORMAT'
+    // An iPhone adds spatial sound in a codec of its own, beside the stereo track.
+    const isLost = conversion.discardedTracks.some(({ track }) => conversion.utilizedTracks.every((kept) => kept.type !== track.type))
+    if (!conversion.isValid || isLost) return 'FORMAT'
     // Track names would otherwise be copied.
     for (const { metadata } of output.tracks) delete metadata.name
     await conversion.execute()

@@ -1,22 +1,22 @@
 /** Detects an upload's type from its bytes, and removes location, device and author metadata from images, audio and video. */
 import { loadSharp } from '../runtime/libraries.ts'
 import { assertNoTransaction } from '../db/transact.ts'
-import { DomainError } from '../runtime/errors.ts'
+import { domainError, DomainError } from '../runtime/errors.ts'
 import type { StripResult } from './mediaMetadata.ts'
 import { attachmentFormats, findOfficeFormat, hasMacros } from './officeFormats.ts'
+import { assertPixelsWithin, maxPixelsOf } from './pixelLimits.ts'
+import { refuseUnsupportedFormat } from './unsupportedFormats.ts'
 import { WorkerThread } from '../load/workerThread.ts'
 
-const maxPixels = 50_000_000
-/** Limit for anonymous non-JPEG images. Anonymous uploads share one queue, and only JPEG can be downscaled while decoding. */
-const maxNonJpegPixels = 4_000_000
+/** Anonymous uploads share one queue, and only JPEG can be downscaled while decoding. */
+const maxAnonymousPixels = { jpeg: 50_000_000, other: 4_000_000 }
 /** Longest edge of a stored image, in pixels. A page of text stays readable, and a large image takes about a second. */
 const longestEdge = 3200
+/** In pixels. A scrolling screenshot keeps a readable width, up to the greatest length that WebP allows. */
+const longPicture = { shortEdge: 720, maxEdge: 16_383 }
 
 /** Audio and video are rewritten in a worker thread. */
 const mediaWorker = new WorkerThread<Uint8Array, StripResult>(new URL('./mediaMetadata.ts', import.meta.url), 'a recording', 15_000)
-
-/** Photo formats that use an MP4-like container: HEIC (iPhones and some others) and AVIF. */
-const heifBrands = new Set(['heic', 'heix', 'heim', 'heis', 'hevc', 'hevx', 'mif1', 'msf1', 'avif', 'avis'])
 
 /** Detects the type from the first bytes, ignoring the name and declared type. An unrecognised file may be audio or video. */
 function sniffMediaType(bytes: Buffer): string | undefined {
@@ -25,18 +25,23 @@ function sniffMediaType(bytes: Buffer): string | undefined {
   if (head.startsWith('\x89PNG\r\n\x1a\n')) return 'image/png'
   if (head.startsWith('RIFF') && head.endsWith('WEBP')) return 'image/webp'
   if (head.startsWith('%PDF-')) return 'application/pdf'
-  if (head.slice(4, 8) === 'ftyp' && heifBrands.has(head.slice(8))) throw heifError()
+  refuseUnsupportedFormat(bytes)
   return undefined
 }
 
-const heifError = () =>
-  new DomainError('FILE_TYPE_REFUSED', {
-    status: 415,
-    sentence: {
-      zh: '暂不支持 HEIC 格式，请转为 JPG 后上传（可通过微信发送至“文件传输助手”后保存）。苹果手机可在“设置—相机—格式”中选择“兼容性最佳”。',
-      en: 'HEIC photos are not supported. Convert to JPG and upload again. On iPhone, select “Most Compatible” in Settings › Camera › Formats.',
-    },
-  })
+function fileTooLargeError(megabytes: number, isDocument: boolean): DomainError {
+  const [zh, en] = isDocument
+    ? ['请压缩或拆分后上传；扫描件可改用 200 dpi 扫描。', 'Compress or split it, or scan at 200 dpi.']
+    : ['视频请剪短，或改用 720p 拍摄；较长的录音请分段。', 'Trim a video or record it at 720p, and split a long recording.']
+  return domainError('TOO_LARGE', `文件超过 ${megabytes} MB 上限。${zh}`, `The file exceeds the limit of ${megabytes} MB. ${en}`)
+}
+
+/** Pictures are exempt from this limit, because they are stored downscaled. @throws DomainError TOO_LARGE, FILE_TYPE_REFUSED */
+export function assertUploadSize(upload: Buffer, megabytes: number): void {
+  if (upload.length <= megabytes * 1024 ** 2) return
+  const format = sniffMediaType(upload) ?? findOfficeFormat(upload)
+  if (!format?.startsWith('image/')) throw fileTooLargeError(megabytes, format !== undefined)
+}
 
 const fileTypeError = () =>
   new DomainError('FILE_TYPE_REFUSED', {
@@ -84,26 +89,28 @@ async function stripMediaMetadata(upload: Buffer, typeError: () => DomainError):
   })
 }
 
+function chooseLongestEdge({ width, height }: { width: number; height: number }): number {
+  const readableLength = Math.round((longPicture.shortEdge * Math.max(width, height)) / Math.min(width, height))
+  return Math.min(longPicture.maxEdge, Math.max(longestEdge, readableLength))
+}
+
 /** Re-encodes a picture: upright, not larger than needed, without EXIF, location or thumbnail. @throws DomainError FILE_NOT_READABLE */
-async function reencodeImage(bytes: Buffer, mediaType: string, edge = longestEdge, pixels = maxPixels): Promise<Buffer> {
+async function reencodeImage(bytes: Buffer, mediaType: string, isAnonymous = false): Promise<Buffer> {
   const sharp = loadSharp()
   try {
-    const image = sharp(bytes, { limitInputPixels: pixels, failOn: 'error' })
+    const source = sharp(bytes, { limitInputPixels: false, failOn: 'error' })
+    const header = await source.metadata()
+    assertPixelsWithin(header, isAnonymous ? maxAnonymousPixels[header.format === 'jpeg' ? 'jpeg' : 'other'] : maxPixelsOf(header))
+    const edge = isAnonymous ? longestEdge / 2 : chooseLongestEdge(header)
+    const image = source
       .autoOrient()
       .resize({ width: edge, height: edge, fit: 'inside', withoutEnlargement: true })
-      .timeout({ seconds: 10 })
+      .timeout({ seconds: isAnonymous ? 10 : 30 })
     if (mediaType === 'image/png') return await image.png().toBuffer()
     if (mediaType === 'image/webp') return await image.webp({ quality: 85 }).toBuffer()
     return await image.flatten({ background: '#fff' }).jpeg({ quality: 85 }).toBuffer()
   } catch (error) {
-    if (String(error).includes('pixel limit'))
-      throw new DomainError('FILE_NOT_READABLE', {
-        status: 400,
-        sentence: {
-          zh: `图片过大，超过 ${pixels / 10_000} 万像素上限，请压缩或转为 JPG 后上传。`,
-          en: `The image has more than ${pixels / 1e6} megapixels. Resize it or convert it to JPG.`,
-        },
-      })
+    if (error instanceof DomainError) throw error
     throw new DomainError('FILE_NOT_READABLE', {
       status: 400,
       sentence: {
@@ -127,7 +134,7 @@ export async function sanitizeFile(
   if (isAnonymous && mediaType.startsWith('image/'))
     return {
       mediaType: 'image/jpeg',
-      content: await reencodeImage(upload, 'image/jpeg', longestEdge / 2, mediaType === 'image/jpeg' ? maxPixels : maxNonJpegPixels),
+      content: await reencodeImage(upload, 'image/jpeg', true),
     }
   return { mediaType, content: mediaType.startsWith('image/') ? await reencodeImage(upload, mediaType) : upload }
 }

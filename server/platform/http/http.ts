@@ -67,7 +67,7 @@ const anonymousBodyLimit = 64 * 1024
 const maxInFlight = { staff: [3000, 1000], known: [300, 20], strangers: [1500, 150] } as const
 type TrafficClass = 'staff' | 'strangers'
 /** Bytes of large bodies in memory, reserved from before reading until the response: [total, per person or network]. */
-const maxUploadBytes = { staff: [200 * 2 ** 20, 50 * 2 ** 20], strangers: [100 * 2 ** 20, 6 * 2 ** 20] } as const
+const maxUploadBytes = { staff: [250 * 2 ** 20, 50 * 2 ** 20], strangers: [100 * 2 ** 20, 6 * 2 ** 20] } as const
 /** Timeout for receiving a whole request. Three megabytes take five minutes on a poor connection. */
 const requestTimeoutMilliseconds = 600_000
 

@@ -11,3 +11,11 @@ test('enforces the per-client and total limits, and frees released capacity', ()
   release()
   quota.take('one', 4)
 })
+
+test('one item above the limit per client is taken, but nothing beside it', () => {
+  const quota = new Quota(10, 4)
+  const release = quota.take('a', 8)
+  expect(() => quota.take('a', 1)).toThrow(expect.objectContaining({ code: 'BUSY' }))
+  release()
+  expect(() => quota.take('a', 11)).toThrow(expect.objectContaining({ code: 'BUSY' }))
+})

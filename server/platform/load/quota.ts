@@ -13,10 +13,14 @@ export class Quota {
     this.#mostOfOne = maxPerClient
   }
 
-  /** @param clientKey an account, or a network @returns a release function @throws DomainError BUSY */
+  /**
+   * A client that holds nothing may exceed its own limit with one item, which would otherwise be refused for ever.
+   * @param clientKey an account, or a network @returns a release function @throws DomainError BUSY
+   */
   take(clientKey: string, amount: number): () => void {
     const clientTotal = (this.#taken.get(clientKey) ?? 0) + amount
-    if (clientTotal > this.#mostOfOne) throw new DomainError('BUSY', { retryAfter: 5, sentence: clientBusyMessage })
+    if (this.#taken.has(clientKey) && clientTotal > this.#mostOfOne)
+      throw new DomainError('BUSY', { retryAfter: 5, sentence: clientBusyMessage })
     if (this.#sum + amount > this.#most) throw new DomainError('BUSY', { retryAfter: 2 })
     this.#sum += amount
     this.#taken.set(clientKey, clientTotal)

@@ -115,7 +115,10 @@ export async function putScan({ files }: Services, call: Call<typeof contract.pu
   if (!Buffer.isBuffer(bytes) || !/^(\xFF\xD8\xFF|\x89PNG|RIFF....WEBP)/s.test(bytes.toString('latin1', 0, 12)))
     throw new DomainError('FILE_TYPE_REFUSED', {
       status: 415,
-      sentence: { zh: '请上传 JPG 或 PNG 图片，每页一张。', en: 'Upload one JPG or PNG image per page.' },
+      sentence: {
+        zh: '请上传 JPG 或 PNG 图片，每页一张。TIFF、PDF、HEIC 文件请先逐页另存为 JPG。',
+        en: 'Upload one JPG or PNG image per page. Save each page of a TIFF, PDF or HEIC file as JPG first.',
+      },
     })
   const prepared = await files.prepare(bytes)
   await within(async (ctx) => {
