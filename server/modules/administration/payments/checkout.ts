@@ -151,9 +151,9 @@ export async function placeOrder(services: Services, within: RunInTransaction, o
   } catch (error) {
     const failure = asWechatPayError(error)
     // The page's next check gets the result.
-    if (['ORDERPAID', 'ORDER_CLOSED'].includes(failure.code)) return status
+    if (failure.hasCode('ORDER_PAID', 'ORDER_CLOSED')) return status
     // WeChat Pay has the order for another payer or method. That is no fault of the merchant.
-    if (failure.code === 'OUT_TRADE_NO_USED') throw orderTakenError()
+    if (failure.hasCode('OUT_TRADE_NO_USED')) throw orderTakenError()
     await within(async (ctx) => {
       await reportFailure(ctx, services, merchantId, failure)
       if (failure.isRefusal || failure.reason === 'appSecret')

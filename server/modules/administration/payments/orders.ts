@@ -62,8 +62,8 @@ async function queryOrder(services: Services, within: RunInTransaction, { orderI
     if (remainingMs < 0 && result?.trade_state === 'NOTPAY') await client.closeOrder(tradeNumber)
   } catch (error) {
     const failure = asWechatPayError(error)
-    // ORDERPAID: it was paid just before the closing, and the next query books it.
-    return failure.code === 'ORDERPAID' ? undefined : within((ctx) => reportFailure(ctx, services, merchantId, failure))
+    // ORDER_PAID: it was paid just before the closing, and the next query books it.
+    return failure.hasCode('ORDER_PAID') ? undefined : within((ctx) => reportFailure(ctx, services, merchantId, failure))
   }
   await within(async (ctx) => {
     if (result !== undefined) await bookTransaction(ctx, merchantId, result)

@@ -14,7 +14,7 @@ import { smallTree, type TestOrganisation } from '../../../test/harness/tree.ts'
 import { billLine, billOf, type MockOrder, type MockWechatPay, startMockWechatPay } from '../../../test/services/wechatPay.ts'
 
 const today = '2026-06-10'
-const towns = Array.from({ length: 34 }, (_, n): TestOrganisation[] => [
+const towns = Array.from({ length: 40 }, (_, n): TestOrganisation[] => [
   { name: `镇${n}`, kind: 'GRASSROOTS_COMMITTEE', above: '甲县委', county: '532530' },
   { name: `村${n}`, kind: 'BRANCH', above: `镇${n}`, county: '532530' },
 ])
@@ -277,6 +277,19 @@ test('an unpaid order is closed after 30 minutes, and a late notification is sti
   setTime('2026-06-11T08:00')
   await deliver(order, mock.notification(order))
   expect(await entries()).toMatchObject([{ way: 'ONLINE', on: today }, { way: 'CASH' }])
+})
+
+test.each(['ORDERPAID', 'ORDER_PAID', 'ORDERCLOSED'])('an order that WeChat Pay answers with %s is no failure', async (code) => {
+  const { params } = await placeOrder()
+  mock.override = (response) => response.writeHead(400).end(JSON.stringify({ code }))
+  expect(await member.call(contract.startPayment, { params, body: { method: 'NATIVE' } })).toMatchObject({ state: 'PENDING' })
+})
+
+test('an expired order that WeChat Pay answers with ORDERNOTEXIST is closed', async () => {
+  const { params } = await placeOrder()
+  mock.override = (response) => response.writeHead(404).end('{"code":"ORDERNOTEXIST"}')
+  await runJobAt(`${today}T09:31`, 'payments.queryPending')
+  expect((await member.call(contract.checkPayment, { params })).state).toBe('CLOSED')
 })
 
 test('while WeChat Pay is down, no order is placed and none is closed', async () => {

@@ -3,7 +3,7 @@ import { createDecipheriv, hash, randomBytes, sign, verify } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
 import { z } from 'zod'
 import { type OutboundResponse, parseResponse, sendRequest, type Services, TransportError } from '#platform'
-import { type Failure, WechatPayError } from './errors.ts'
+import { type Failure, isSameCode, WechatPayError } from './errors.ts'
 
 export interface Credentials {
   merchantId: string
@@ -196,9 +196,9 @@ export const breakerKey = (merchantId: string): string => `wechat pay ${merchant
 function classify(path: string, status: number, code: string): Failure {
   if (status === 401) return 'credentials'
   if (status >= 500 || status === 429) return 'busy'
-  if (path === refundsPath) return code === 'NOT_ENOUGH' ? 'notEnough' : 'refundRefused'
-  if (code === 'APPID_MCHID_NOT_MATCH') return 'appId'
-  if (code !== 'NO_AUTH') return 'refused'
+  if (path === refundsPath) return isSameCode(code, 'NOT_ENOUGH') ? 'notEnough' : 'refundRefused'
+  if (isSameCode(code, 'APPID_MCHID_NOT_MATCH')) return 'appId'
+  if (!isSameCode(code, 'NO_AUTH')) return 'refused'
   return path === h5Path ? 'h5' : path === jsapiPath ? 'jsapi' : 'refused'
 }
 
@@ -215,7 +215,7 @@ async function unless<T>(code: string, call: Promise<T>): Promise<T | undefined>
   try {
     return await call
   } catch (error) {
-    if (error instanceof WechatPayError && error.code === code) return undefined
+    if (error instanceof WechatPayError && error.hasCode(code)) return undefined
     throw error
   }
 }

@@ -68,16 +68,23 @@ export type Failure = keyof typeof failures
 /** Whether a later call may succeed without a change of the settings. */
 export const isTransient = (reason: Failure): boolean => ['busy', 'unreachable', 'oauthUnreachable'].includes(reason)
 
+/** WeChat Pay spells its error codes with and without underscores: `ORDERPAID` and `ORDER_PAID`. */
+export const isSameCode = (one: string, other: string): boolean => one.replaceAll('_', '') === other.replaceAll('_', '')
+
 /** Its message holds only the reason, because requests and responses contain keys and personal data. */
 export class WechatPayError extends Error {
   readonly reason: Failure
-  /** WeChat Pay's own error code, or the id of an unknown signing key. Empty if there is neither. */
+  /** WeChat Pay's own error code, or the id of an unknown signing key. Empty if there is neither. Compare it with `hasCode`. */
   readonly code: string
 
   constructor(reason: Failure, code = '') {
     super(reason)
     this.reason = reason
     this.code = code
+  }
+
+  hasCode(...codes: string[]): boolean {
+    return codes.some((code) => isSameCode(code, this.code))
   }
 
   /** WeChat Pay read the request and declined it, so it had no effect. After any other failure that is unknown. */
