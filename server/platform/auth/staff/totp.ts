@@ -2,14 +2,22 @@
 import type { Context } from '../../db/context.ts'
 import { type LocalizedText, validationError } from '../../runtime/errors.ts'
 import type { Secrets } from '../../runtime/secrets.ts'
+import { toShanghaiTime } from '../../runtime/shanghaiTime.ts'
 import { putChallenge, takeChallenge } from './challenges.ts'
 import { listFactors, type NewFactor, setFactorCounter } from './factors.ts'
 
 const stepMilliseconds = 30_000
 
-export const wrongTotpSentence: LocalizedText = {
-  zh: '动态口令错误或已使用。请等待下一个口令，并确认手机时间准确。',
-  en: 'The code is wrong or already used. Wait for the next one, and check your phone’s clock.',
+/**
+ * Names the server's time, because either clock may be wrong. It does not search for the offset that fits the code: that would tell a
+ * guesser when the guess becomes valid.
+ */
+export function describeWrongTotp(now: Date): LocalizedText {
+  const time = toShanghaiTime(now).slice(0, 19).replace('T', ' ')
+  return {
+    zh: `动态口令错误或已使用，请等待下一个口令。服务器时间为${time}（北京时间）。与手机相差超过30秒的，请校准手机，或联系管理员校准服务器时间。`,
+    en: `The code is wrong or already used. Wait for the next one. The server’s time is ${time} (Beijing). If your phone differs by over 30 seconds, set its clock, or ask the administrator to set the server’s.`,
+  }
 }
 
 /** Finds the time step of a code, allowing one step of clock drift. @param secret in Base32 */
@@ -31,7 +39,10 @@ export async function startTotpEnrolment(ctx: Context, secrets: Secrets, issuer:
 export async function finishTotpEnrolment(ctx: Context, secrets: Secrets, code: string, name = '动态口令'): Promise<NewFactor> {
   const secret = await takeChallenge(ctx, secrets, 'ADD_TOTP', 'body.code')
   const counter = await findTotpStep(secret, code, ctx.now)
-  if (counter === undefined) throw validationError('FACTOR_REFUSED', 'body.code', wrongTotpSentence.zh, wrongTotpSentence.en)
+  if (counter === undefined) {
+    const { zh, en } = describeWrongTotp(ctx.now)
+    throw validationError('FACTOR_REFUSED', 'body.code', zh, en)
+  }
   return { kind: 'TOTP', name, sealed: secrets.seal(secret), counter }
 }
 

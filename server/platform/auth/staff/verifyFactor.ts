@@ -7,7 +7,7 @@ import { auditThrottled, auditWithAddress, takeAuditQuota } from './audit.ts'
 import { lockFactors, markSessionVerified } from './factors.ts'
 import { verifyPasskey, wrongPasskeySentence } from './passkeys.ts'
 import { redeemRecoveryCode } from './recoveryCodes.ts'
-import { verifyTotp, wrongTotpSentence } from './totp.ts'
+import { describeWrongTotp, verifyTotp } from './totp.ts'
 
 /** Exactly one field is set. */
 type Input = Partial<Record<'code' | 'passkey' | 'recoveryCode', string | undefined>>
@@ -28,7 +28,7 @@ const failureLimits = [
 
 function methodOf(ctx: Context, secrets: Secrets, origin: string, { code, passkey, recoveryCode = '' }: Input): Method {
   if (code !== undefined)
-    return { field: 'code', label: '动态口令', refusal: wrongTotpSentence, verify: () => verifyTotp(ctx, secrets, code) }
+    return { field: 'code', label: '动态口令', refusal: describeWrongTotp(ctx.now), verify: () => verifyTotp(ctx, secrets, code) }
   if (passkey !== undefined)
     return {
       field: 'passkey',

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto'
+import { TOTP } from 'otpauth'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { listAskedQuestions } from '#contract/administration/knowledge'
 import { enterRoom, getRoomRecord, putCall } from '#contract/core/rooms'
@@ -95,6 +96,13 @@ test('each change of factors needs a factor from the last ten minutes', async ()
     expect(await stepOf(staff)).toBeNull()
   }
   expect((await staff.call(factors.renewRecoveryCodes)).recoveryCodes).toHaveLength(10)
+})
+
+test('a refused code names the server’s time, because that clock may be the wrong one', async () => {
+  const code = new TOTP({ secret: (await staff.call(factors.startTotp)).secret }).generate({ timestamp: Date.now() + 420_000 })
+  const hour = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 14).replace('T', ' ')
+  for (const operation of [factors.addTotp, factors.verifyFactor])
+    expect(JSON.stringify(await staff.refusal(operation, { body: { code } }))).toMatch(new RegExp(`服务器时间为${hour}.*校准服务器`))
 })
 
 test('a second authenticator with the same name gets a number', async () => {
