@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { findProgram, getSandboxState } from '#platform'
+import { findProgram, getSandboxState, newKeys, writeKeys } from '#platform'
 import { tryFfmpeg } from './ffmpeg.ts'
 import { tryLibreOffice } from './libreOffice.ts'
 import { assertDataFolder } from './storage.ts'
@@ -94,6 +94,18 @@ test('a LibreOffice that does not start is not blamed on the sandbox', async () 
   await tryLibreOffice()
   expect(printed).toMatch(/is installed but fails[^]*libXinerama/)
   expect(await getSandboxState()).toBe(before)
+})
+
+test('a bubblewrap that AppArmor blocks is reported with its own message and the profile', async () => {
+  writeFileSync(join(folder, 'true'), '#!/bin/sh\n', { mode: 0o700 })
+  installProgram('bwrap', 'echo "bwrap: setting up uid map: Permission denied" >&2; exit 1')
+  expect(await runDoctor({})).toMatch(/! .*sandbox[^✓!]*bwrap\.apparmor[^✓!]*bwrap: setting up uid map: Permission denied/)
+})
+
+test.runIf(process.platform === 'linux')('in production, the OpenSSL of the fallback PostgreSQL is named', async () => {
+  writeKeys(join(folder, 'keys.json'), newKeys())
+  const production = { NODE_ENV: 'production', KEY_FILE: join(folder, 'keys.json') }
+  expect(await runDoctor({}, production)).toMatch(/! .*PostgreSQL[^✓!]*OpenSSL 1\.1\.1[^✓!]*DATABASE_URL/)
 })
 
 test.each([

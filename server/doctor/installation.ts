@@ -3,7 +3,6 @@ import {
   assertSessionPooling,
   checkDatabase,
   type Config,
-  getSandboxState,
   hasTable,
   keyFileOf,
   migrationFolders,
@@ -16,12 +15,14 @@ import { assertBucketWritable, assertFilesPresent } from '../checkFiles.ts'
 import { assertKeysMatch } from '../checkKeys.ts'
 import { isDemo } from '../demo.ts'
 import { useExistingDatabase, withConnection } from '../postgres.ts'
+import { hasOutdatedOpenSsl } from '../postgres/installation.ts'
 import { assertZone, findZone } from '../zone.ts'
 import { loadZone } from '../zoneModules.ts'
 import { tryFfmpeg } from './ffmpeg.ts'
 import { tryLibreOffice } from './libreOffice.ts'
 import { tryVideoLibrary } from './nativeLibraries.ts'
 import { check } from './report.ts'
+import { trySandbox } from './sandbox.ts'
 import { assertDataFolder, assertTemporaryFolder } from './storage.ts'
 
 async function assertSyslogReachable(syslog: NonNullable<Config['syslog']>): Promise<void> {
@@ -80,13 +81,9 @@ function printWarnings({ publicUrl, proxies, host }: Config): void {
     )
 }
 
-const sandboxMessages = {
-  active: '✓ FFmpeg 和 LibreOffice 沙箱 / sandbox for FFmpeg and LibreOffice: bubblewrap',
-  missing:
-    '  FFmpeg 和 LibreOffice 未在沙箱中运行，请安装 bubblewrap（仅限 Linux） / FFmpeg and LibreOffice have no sandbox; install bubblewrap (Linux only)',
-  unusable:
-    '  bubblewrap 已安装但无法使用，FFmpeg 或 LibreOffice 未在沙箱中运行 / bubblewrap is installed but fails, so FFmpeg or LibreOffice has no sandbox; see docs/operations/media.md',
-}
+const outdatedOpenSslWarning = `! 内置的备用 PostgreSQL / the fallback PostgreSQL
+    带有 OpenSSL 1.1.1，该版本已于 2023 年 9 月停止维护。请安装 PostgreSQL 18 后重启，或设置 DATABASE_URL，或改用以 conda-forge 制作的离线包。
+    It carries OpenSSL 1.1.1, whose support ended in September 2023. Install PostgreSQL 18 and restart, set DATABASE_URL, or use an offline bundle built with conda-forge.`
 
 export async function checkInstallation(): Promise<void> {
   const settings = await check('配置 / settings', () => readConfig(process.env))
@@ -100,8 +97,10 @@ export async function checkInstallation(): Promise<void> {
   else if (syslog !== undefined) await check('日志服务器 / syslog (SYSLOG_URL)', () => assertSyslogReachable(syslog))
   if (s3 !== undefined) await check('对象存储 / object store', () => assertBucketWritable(s3))
   await check('数据库连接 / database connection', () => checkStoredData(settings))
+  const isProduction = settings.keyFile !== undefined || settings.demo === false
+  if (isProduction && settings.databaseUrl === undefined && (await hasOutdatedOpenSsl())) console.log(outdatedOpenSslWarning)
   if (settings.witness !== undefined) await check('审计见证 / witness', () => new Witness(() => settings.witness).end())
-  console.log(sandboxMessages[await getSandboxState()])
+  await trySandbox()
   // The intranet has no media, courses or video rooms.
   if (settings.zone === 'intranet') return
   if (settings.video.janus === undefined) await tryVideoLibrary()

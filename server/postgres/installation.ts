@@ -3,7 +3,7 @@
  * unprivileged account. Files that this account cannot reach (such as a clone under /root) go under /var/lib instead.
  */
 import { createHash } from 'node:crypto'
-import { existsSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
 import { chown, cp, mkdir, readFile, rename, rm, symlink } from 'node:fs/promises'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { createRequire } from 'node:module'
@@ -89,8 +89,22 @@ export async function makeDatabaseFolder(folder: string, account: Account | unde
  * @throws Error if there are none
  */
 export async function findPrograms(account: Account | undefined): Promise<Programs> {
+  return findInstalledPrograms(account) ?? programsIn(await bundledBinFolder(account))
+}
+
+function findInstalledPrograms(account: Account | undefined): Programs | undefined {
   const folders = [...(process.env['PATH'] ?? '').split(delimiter).filter(isAbsolute), `/usr/lib/postgresql/${majorVersion}/bin`]
-  return folders.map(programsIn).find((programs) => areUsable(programs, account)) ?? programsIn(await bundledBinFolder(account))
+  return folders.map(programsIn).find((programs) => areUsable(programs, account))
+}
+
+/** Whether `findPrograms` selects npm's PostgreSQL, and that brings its own OpenSSL 1.1.1, which gets no more security fixes. */
+export async function hasOutdatedOpenSsl(): Promise<boolean> {
+  if (findRuntime() !== undefined || findInstalledPrograms(undefined) !== undefined) return false
+  // Without any PostgreSQL, the start reports that.
+  const binaries = await findNpmBinaries().catch(() => undefined)
+  // Windows keeps libraries in `bin`.
+  const names = binaries === undefined ? [] : ['lib', 'bin'].flatMap((folder) => readdirSync(join(binaries.native, folder)))
+  return names.some((name) => /^libcrypto\D+1[._]1/.test(name))
 }
 
 function programsIn(folder: string): Programs {

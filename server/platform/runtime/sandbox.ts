@@ -67,32 +67,42 @@ function sandboxArguments(path: string, { inputs = [], folder, niceness }: Sandb
 export const readProgramOutput = (path: string): Promise<Buffer> =>
   readFile(path, { flag: constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK })
 
-const probes = new Map<string, Promise<boolean>>()
+const probes = new Map<string, Promise<string | undefined>>()
 
-/** A timeout counts as success, so that a busy machine does not turn the sandbox off. */
-const canRun = (path: string, args: readonly string[]): Promise<boolean> =>
+/** A timeout counts as success, so that a busy machine does not turn the sandbox off. @returns the error message, if it fails */
+const tryProgram = (path: string, args: readonly string[]): Promise<string | undefined> =>
   new Promise((done) => {
-    execFile(path, args, { env: cleanEnvironment(), timeout: probeMilliseconds }, (error) => done(error === null || error.killed === true))
+    execFile(path, args, { env: cleanEnvironment(), timeout: probeMilliseconds }, (error, _output, errors) =>
+      done(error === null || error.killed === true ? undefined : errors.trim() || `${path}: ${error.signal ?? error.code}`),
+    )
   })
 
-/** Tries each program once per process. */
-function canSandbox(bwrap: string, path: string, flag: string): Promise<boolean> {
+/** Tries each program once per process. @returns the error message, if it fails */
+function trySandbox(bwrap: string, path: string, flag: string): Promise<string | undefined> {
   const key = `${bwrap}\0${path}`
-  const probe = probes.get(key) ?? canRun(bwrap, [...sandboxArguments(path, { niceness: 0 }), flag])
+  const probe = probes.get(key) ?? tryProgram(bwrap, [...sandboxArguments(path, { niceness: 0 }), flag])
   probes.set(key, probe)
   return probe
 }
 
-/** `unusable`: bubblewrap is installed, but the system forbids it, or a program starts only outside it. */
-export async function getSandboxState(): Promise<'active' | 'missing' | 'unusable'> {
+/** The error message of an installed bubblewrap that the system forbids, or of a program that starts only outside it. */
+export async function findSandboxFailure(): Promise<string | undefined> {
   const bwrap = findProgram('bwrap')
-  if (bwrap === undefined) return 'missing'
+  if (bwrap === undefined) return undefined
   // `true` tests bubblewrap itself, in case none of the programs is installed.
   for (const [program, flag] of Object.entries({ true: '--version', ...versionFlags })) {
     const path = findProgram(program)
-    if (path !== undefined && !(await canSandbox(bwrap, path, flag)) && (await canRun(path, [flag]))) return 'unusable'
+    if (path === undefined) continue
+    const failure = await trySandbox(bwrap, path, flag)
+    if (failure !== undefined && (await tryProgram(path, [flag])) === undefined) return failure
   }
-  return 'active'
+  return undefined
+}
+
+/** `unusable`: `findSandboxFailure` has the reason. */
+export async function getSandboxState(): Promise<'active' | 'missing' | 'unusable'> {
+  if (findProgram('bwrap') === undefined) return 'missing'
+  return (await findSandboxFailure()) === undefined ? 'active' : 'unusable'
 }
 
 function spawnDirectly(program: Program, args: readonly string[], { folder, niceness }: SandboxOptions): RunningProgram {
@@ -122,7 +132,7 @@ function spawnBubblewrap(bwrap: string, args: readonly string[]): RunningProgram
 export async function spawnSandboxed(program: Program, args: readonly string[], options: SandboxOptions): Promise<RunningProgram> {
   const [bwrap, path] = [findProgram('bwrap'), findProgram(program)]
   const running =
-    bwrap !== undefined && path !== undefined && (await canSandbox(bwrap, path, versionFlags[program]))
+    bwrap !== undefined && path !== undefined && (await trySandbox(bwrap, path, versionFlags[program])) === undefined
       ? spawnBubblewrap(bwrap, [...sandboxArguments(path, options), ...args])
       : spawnDirectly(program, args, options)
   await new Promise((done, fail) => void running.child.once('spawn', done).on('error', fail))
