@@ -23,6 +23,7 @@ import { checkBucketAtStart } from './checkFiles.ts'
 import { assertKeysMatch } from './checkKeys.ts'
 import { isDemo } from './demo.ts'
 import { loadZone } from './zoneModules.ts'
+import { hasOutdatedOpenSsl } from './postgres/installation.ts'
 import { assertZone } from './zone.ts'
 
 /** For the demo, which shows codes and reminders on its pages, and for the intranet, which uses passwords and the inbox. */
@@ -103,6 +104,7 @@ export async function openYigongli(
     logLevel: config.logLevel,
     ...log,
     syslog: config.syslog,
+    hasOutdatedDatabase: config.databaseUrl === undefined ? hasOutdatedOpenSsl : undefined,
   })
   if (config.zone === 'extranet') addDocs(app.http, readOpenapi())
   return app

@@ -283,6 +283,12 @@ declare module './platform/db/rows.ts' {
       statisticsNoise: boolean | null
       allowsPin: boolean
     }
+    'platform.syslog_cursor': {
+      isOnly: boolean
+      transaction: string
+      id: string
+      isFailing: boolean
+    }
     'platform.text_message': {
       accountId: string
       id: string

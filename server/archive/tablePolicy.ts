@@ -90,7 +90,7 @@ const exclusions: Readonly<Record<string, string>> = {
     exhibition.kiosk_step announcements.delivery`,
   'settings or operating state of the installation': `cascades exchange setup sms status provisions.confirmation platform.attempt platform.daily_quota
     platform.job_failure platform.outgoing platform.pending_key platform.projection platform.rekeyed platform.video_room platform.video_stay
-    platform.witness_end platform.backfill platform.consequence privacy.erasure site knowledge.confirmation`,
+    platform.witness_end platform.syslog_cursor platform.backfill platform.consequence privacy.erasure site knowledge.confirmation`,
 }
 
 /** @param name a table or a schema */

@@ -25,7 +25,9 @@ import { type Job, runJobs } from './events/jobs.ts'
 import { collectTasks } from './operations/tasks.ts'
 import type { S3Settings, SyslogSettings } from './runtime/config.ts'
 import { createLogger } from './runtime/log.ts'
+import { transact } from './db/transact.ts'
 import { AccessLog } from './logs/accessLog.ts'
+import { forwardAuditJob, startAuditForwarding } from './logs/forwardAudit.ts'
 import { purgeExpiredJob } from './auth/purge.ts'
 import { Metrics } from './load/metrics.ts'
 import type { MigrationFolder } from './db/migrate.ts'
@@ -105,8 +107,9 @@ export interface AppOptions {
   logLevel?: string
   /** Where the log goes; default: standard output. */
   logTo?: DestinationStream
-  /** The receiver of a copy of the access log. */
+  /** The receiver of a copy of the access log and the audit log. */
   syslog?: SyslogSettings | undefined
+  hasOutdatedDatabase?: Services['hasOutdatedDatabase']
   checkAnswers?: boolean
   /** Size of the connection pool for authenticated requests. */
   poolSize?: number
@@ -229,6 +232,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     exchangeFolders: options.exchangeFolders ?? {},
     dataDir: options.dataDir,
     keyFile: options.keyFile,
+    hasOutdatedDatabase: options.hasOutdatedDatabase,
     pool,
     standby: { read: (work, how) => (how?.caller === undefined ? jobsStandby : webStandby).read(work, how) },
     forget: (accountId) => caches.invalidate(accountId),
@@ -277,6 +281,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     log,
     lowPriority,
     async startWorker(onTime = true) {
+      if (options.syslog !== undefined) await transact(jobsPool, startAuditForwarding)
       running.push(runProjections(jobsPool, projections, log, metrics, lowPriority))
       running.push(await runJobs(options.url, jobsPool, onTime ? jobs : jobs.map(({ cron: _cron, ...job }) => job), log, { urgentPool }))
       // Stopped last, so that it uploads the final audit rows of projections and jobs.
@@ -318,7 +323,7 @@ const listBackfills = (options: AppOptions): Backfill[] => [
   ...options.modules.flatMap(({ backfills = [] }) => backfills),
 ]
 
-function platformJobs(options: AppOptions, { audit, files, digests, outgoing }: Services): Job[] {
+function platformJobs(options: AppOptions, { audit, files, digests, outgoing, log }: Services): Job[] {
   const digestCursor: DigestCursor = {}
   const [{ secrets, url }, tables] = [options, listTables(options)]
   return [
@@ -330,6 +335,7 @@ function platformJobs(options: AppOptions, { audit, files, digests, outgoing }: 
     keyRotationJob(secrets, tables),
     backfillJob(listBackfills(options)),
     buildIndexesJob(url, tables),
+    forwardAuditJob(options.syslog, log),
     // 03:20 in Asia/Shanghai. It takes minutes, so the job only starts it.
     { name: 'platform.verifyAudit', cron: '20 19 * * *', steps: async () => audit?.verify('nightly') },
     // 08:05, 12:05 and 18:05 in Asia/Shanghai: one digest a day, at the first of them that finds something new.

@@ -52,8 +52,16 @@ export { readRecordFiles } from './files/holdBackfill.ts'
 export { anonymousOwner, claimedFileOwner, systemOwner } from './files/owners.ts'
 export { type Backfill, isBackfillPendingSql, startBackfill, tableBackfill } from './events/backfills.ts'
 export { retentionDays } from './auth/purge.ts'
+export { isAuditForwardingFailing } from './logs/forwardAudit.ts'
 export { sendToSyslog } from './logs/syslog.ts'
-export { findProgram, getSandboxState, readProgramOutput, type RunningProgram, spawnSandboxed } from './runtime/sandbox.ts'
+export {
+  findProgram,
+  findSandboxFailure,
+  getSandboxState,
+  readProgramOutput,
+  type RunningProgram,
+  spawnSandboxed,
+} from './runtime/sandbox.ts'
 export { findSbom } from './runtime/sbom.ts'
 export { convertToPdf, convertWordToDocx, isLegacyWordFile } from './files/libreOffice.ts'
 export { assertPixelsWithin, maxPixelsOf } from './files/pixelLimits.ts'

@@ -79,6 +79,8 @@ export interface Services {
   dataDir: string
   /** The path of the key file; undefined if the keys did not come from one. */
   keyFile?: string | undefined
+  /** Whether the platform runs a PostgreSQL that carries OpenSSL 1.1.1. Undefined for an external database. */
+  hasOutdatedDatabase?: (() => Promise<boolean>) | undefined
   exchangeFolders: Config['exchangeFolders']
   /** The web pool, for subscribers that read outside a request. */
   pool: Pool

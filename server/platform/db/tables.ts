@@ -235,5 +235,6 @@ export const platformTables: TableDefinition[] = [
     files: { unheld: { file_id: 'the hold itself' } },
   },
   { table: 'platform.consequence', placement: 'local', open: 'ids, days and flags only; no response contains them' },
+  { table: 'platform.syslog_cursor', placement: 'local', open: 'no persons' },
   { table: 'platform.backfill', placement: 'local', open: 'no persons' },
 ]

@@ -121,7 +121,7 @@ test.each(['udp', 'tcp', 'tls'])('syslog over %s receives an RFC 5424 message', 
 
 test('an untrusted syslog server gets nothing, and the file is still written', async () => {
   const { status, received } = await logToSyslog('tls')
-  expect(status.syslog).toMatchObject({ isConnected: false, droppedLines: 1 })
+  expect(status.syslog).toMatchObject({ isConnected: false })
   expect(received()).toBe('')
   expect(await readLog()).toHaveLength(1)
 })

@@ -1,11 +1,10 @@
 /** The log of HTTP requests: daily files, and a copy to syslog if configured (docs/operations/logs.md). */
 import type { Logger } from 'pino'
 import type { SyslogSettings } from '../runtime/config.ts'
+import { toShanghaiTime } from '../runtime/shanghaiTime.ts'
 import { accessLogDays, DailyFiles } from './dailyFiles.ts'
 import { LineBuffer } from './lineBuffer.ts'
 import { type LogLine, sendToSyslog } from './syslog.ts'
-
-const shanghaiOffsetMilliseconds = 8 * 3_600_000
 
 interface AccessEntry {
   method: string
@@ -42,6 +41,7 @@ export class AccessLog {
       buffer: new LineBuffer(
         (lines) => sendToSyslog(syslog, lines),
         (error) => log.warn({ error }, 'the access log cannot be sent; check SYSLOG_URL'),
+        { retries: true },
       ),
     }
   }
@@ -55,7 +55,7 @@ export class AccessLog {
 
   /** Adds the time in Asia/Shanghai and queues the line. */
   add(entry: AccessEntry): void {
-    const time = `${new Date(Date.now() + shanghaiOffsetMilliseconds).toISOString().slice(0, 19)}+08:00`
+    const time = toShanghaiTime(new Date())
     const line = { time, text: JSON.stringify({ time, ...entry }) }
     this.#disk.add(line)
     this.#syslog?.buffer.add(line)

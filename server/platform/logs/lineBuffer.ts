@@ -1,5 +1,5 @@
-/** Collects log lines for one destination. If it is slow or fails, lines are dropped and counted, so that no request waits. */
-import type { LogLine } from './syslog.ts'
+/** Collects log lines for one destination. No request waits for it: lines that do not fit or cannot be written are dropped and counted. */
+import { type LogLine, syslogBatchLines } from './syslog.ts'
 
 /** About 20 MB. */
 const maxLines = 50_000
@@ -12,41 +12,53 @@ export class LineBuffer {
   isWorking = true
   readonly #write: (lines: readonly LogLine[]) => Promise<void>
   readonly #onOutage: (error: unknown) => void
-  #lines: LogLine[] = []
+  readonly #retries: boolean
+  readonly #lines: LogLine[] = []
   #timer: NodeJS.Timeout | undefined
   #written: Promise<void> = Promise.resolve()
 
-  /** @param onOutage called for the first of consecutive failures */
-  constructor(write: (lines: readonly LogLine[]) => Promise<void>, onOutage: (error: unknown) => void) {
+  /**
+   * @param onOutage called for the first of consecutive failures
+   * @param options with `retries`, lines are written in small batches, and those of a failed batch wait for the next flush
+   */
+  constructor(write: (lines: readonly LogLine[]) => Promise<void>, onOutage: (error: unknown) => void, { retries = false } = {}) {
     this.#write = write
     this.#onOutage = onOutage
+    this.#retries = retries
   }
 
   add(line: LogLine): void {
     if (this.#lines.length < maxLines) this.#lines.push(line)
     else this.droppedLines++
-    this.#timer ??= setTimeout(() => void this.flush(), flushMilliseconds).unref()
+    this.#scheduleFlush()
   }
 
-  /** Resolves when every line added so far is written or dropped. Never rejects. */
+  /** Resolves when every line added so far is written, or a batch has failed. Never rejects. */
   flush(): Promise<void> {
-    this.#written = this.#written.then(() => this.#writeBatch())
+    this.#written = this.#written.then(() => this.#writeQueued())
     return this.#written
   }
 
-  async #writeBatch(): Promise<void> {
+  #scheduleFlush(): void {
+    this.#timer ??= setTimeout(() => void this.flush(), flushMilliseconds).unref()
+  }
+
+  async #writeQueued(): Promise<void> {
     clearTimeout(this.#timer)
     this.#timer = undefined
-    const lines = this.#lines
-    if (lines.length === 0) return
-    this.#lines = []
-    try {
-      await this.#write(lines)
-      this.isWorking = true
-    } catch (error) {
-      this.droppedLines += lines.length
-      if (this.isWorking) this.#onOutage(error)
-      this.isWorking = false
+    for (let left = this.#lines.length; left > 0;) {
+      const batch = this.#lines.slice(0, this.#retries ? Math.min(left, syslogBatchLines) : left)
+      try {
+        await this.#write(batch)
+        this.isWorking = true
+      } catch (error) {
+        if (this.isWorking) this.#onOutage(error)
+        this.isWorking = false
+        if (this.#retries) return this.#scheduleFlush()
+        this.droppedLines += batch.length
+      }
+      this.#lines.splice(0, batch.length)
+      left -= batch.length
     }
   }
 }

@@ -3,12 +3,17 @@ import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { connect, isIP, isIPv6 } from 'node:net'
 import { hostname } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { connect as connectTls } from 'node:tls'
 import type { SyslogSettings } from '../runtime/config.ts'
 
 /** Facility local0, severity informational. */
 const priority = 16 * 8 + 6
 const timeoutMilliseconds = 3000
+/** UDP has no flow control, and a receiver's default buffer holds fewer than 200 messages. This is about 3,000 a second. */
+const burst = { datagrams: 32, pauseMilliseconds: 10 }
+/** Send at most this many lines in one call, so that it ends in time and a retry repeats little. */
+export const syslogBatchLines = 500
 const host = hostname().replaceAll(/[^!-~]/g, '') || '-'
 
 export interface LogLine {
@@ -18,13 +23,18 @@ export interface LogLine {
 }
 
 async function sendDatagrams(settings: SyslogSettings, messages: readonly string[], signal: AbortSignal): Promise<void> {
-  const socket = createSocket(isIPv6(settings.host) ? 'udp6' : 'udp4').on('error', () => {})
+  let failure: Error | undefined
+  const onResult = (error: Error | null): void => void (failure ??= error ?? undefined)
+  const socket = createSocket(isIPv6(settings.host) ? 'udp6' : 'udp4').on('error', onResult)
   try {
     socket.connect(settings.port, settings.host)
     await once(socket, 'connect', { signal })
-    await Promise.all(
-      messages.map((message) => new Promise<void>((done, fail) => socket.send(message, (error) => (error ? fail(error) : done())))),
-    )
+    for (let start = 0; start < messages.length; start += burst.datagrams) {
+      for (const message of messages.slice(start, start + burst.datagrams)) socket.send(message, onResult)
+      // The pause is also the time in which a closed port is reported.
+      await sleep(burst.pauseMilliseconds)
+      if (failure !== undefined) throw failure
+    }
   } finally {
     socket.close()
   }
@@ -37,14 +47,21 @@ async function sendStream({ protocol, ca, ...address }: SyslogSettings, messages
     await once(socket, protocol === 'tls' ? 'secureConnect' : 'connect', { signal })
     socket.end(messages.map((message) => `${Buffer.byteLength(message)} ${message}`).join(''))
     // Syslog has no acknowledgement, but a receiver closes its side when it has read everything.
-    await once(socket.resume(), 'close', { signal })
+    await once(socket.resume(), 'close', { signal }).catch((error: unknown) => {
+      // A receiver that never closes would get the same batch for ever.
+      if (!signal.aborted || !socket.writableFinished) throw error
+    })
   } finally {
     socket.destroy()
   }
 }
 
-/** Sends one batch on its own connection. @throws Error if the receiver refuses it, is not trusted, or takes over three seconds */
-export function sendToSyslog(settings: SyslogSettings, lines: readonly LogLine[]): Promise<void> {
-  const messages = lines.map(({ time, text }) => `<${priority}>1 ${time} ${host} yigongli ${process.pid} access - ${text}`)
+/**
+ * Sends one batch on its own connection.
+ * @param kind the messages' MSGID
+ * @throws Error if the receiver refuses it, is not trusted, or takes over three seconds; some lines may have arrived
+ */
+export function sendToSyslog(settings: SyslogSettings, lines: readonly LogLine[], kind: 'access' | 'audit' = 'access'): Promise<void> {
+  const messages = lines.map(({ time, text }) => `<${priority}>1 ${time} ${host} yigongli ${process.pid} ${kind} - ${text}`)
   return (settings.protocol === 'udp' ? sendDatagrams : sendStream)(settings, messages, AbortSignal.timeout(timeoutMilliseconds))
 }

@@ -2,9 +2,9 @@
 import { controlStates, type getSelfCheck } from '#contract/data/selfcheck'
 import type { ReturnsOf } from '#contract/operation'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import type { Node, RunInTransaction, Services } from '#platform'
+import { isAuditForwardingFailing, type Node, type RunInTransaction, type Services } from '#platform'
 import { checkAdministrators, checkSignInPolicy } from './controls/access.ts'
-import { checkBackup, checkDeployment, checkFiles } from './controls/data.ts'
+import { checkBackup, checkDatabaseBuild, checkDeployment, checkFiles } from './controls/data.ts'
 import { checkKeyFile } from './controls/keyFile.ts'
 import { checkAccessLog, checkAudit } from './controls/logs.ts'
 import { checkPublicSite } from './controls/publicSite.ts'
@@ -23,8 +23,9 @@ const disclaimer = {
  */
 export async function runSelfCheck(within: RunInTransaction, services: Services, top: Node): Promise<SelfCheck> {
   assertTopOrganisation(top)
-  const { now, fromDatabase } = await within(async (ctx) => ({
+  const { now, isAuditFailing, fromDatabase } = await within(async (ctx) => ({
     now: ctx.now,
+    isAuditFailing: await isAuditForwardingFailing(ctx),
     fromDatabase: [
       ...(await checkSignInPolicy(ctx)),
       await checkAdministrators(ctx, top),
@@ -35,8 +36,9 @@ export async function runSelfCheck(within: RunInTransaction, services: Services,
   }))
   const fromProcess = await Promise.all([
     checkAudit(services, now),
-    checkAccessLog(services),
+    checkAccessLog(services, isAuditFailing),
     checkDeployment(services),
+    checkDatabaseBuild(services),
     checkKeyFile(services),
   ])
   const all = [...fromDatabase, ...fromProcess.flat(), ...unmeasuredControls]

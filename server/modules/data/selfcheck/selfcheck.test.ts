@@ -2,13 +2,13 @@ import { strFromU8, unzipSync } from 'fflate'
 import { expect, onTestFinished, test } from 'vitest'
 import { putSiteDetails } from '#contract/administration/site'
 import { exportSelfCheck, getSelfCheck } from '#contract/data/selfcheck'
-import { sql } from '#platform'
+import { type AppOptions, sql } from '#platform'
 import { createTestApp } from '#test-app'
 import { enrolTotp, setSignInPolicy } from '../../../test/drivers/signInPolicy.ts'
 import { checkKeyFile } from './controls/keyFile.ts'
 
-async function openInstallation(zone: 'extranet' | 'intranet') {
-  const testApp = await createTestApp(undefined, { zone })
+async function openInstallation(zone: 'extranet' | 'intranet', options: Partial<AppOptions> = {}) {
+  const testApp = await createTestApp(undefined, { zone, ...options })
   onTestFinished(() => testApp.close())
   const admin = await testApp.signIn('SECURITY_ADMIN', '省委')
   const params = { organisationId: testApp.node('省委').id }
@@ -43,6 +43,11 @@ test('states follow the installation, and only its top administrators and audito
   expect(await readStates()).toMatchObject({ statisticsNoise: 'MET' })
   await setSignInPolicy(testApp, { statisticsNoise: false })
   expect(await readStates()).toMatchObject({ secondFactor: 'MET', statisticsNoise: 'NOT_MET' })
+})
+
+test('a PostgreSQL with OpenSSL 1.1.1 needs action', async () => {
+  const { readStates } = await openInstallation('extranet', { hasOutdatedDatabase: async () => true })
+  expect(await readStates()).toMatchObject({ databaseBuild: 'NOT_MET' })
 })
 
 test('the intranet’s report has the disclaimer and every control of its page, but no filing numbers', async () => {

@@ -96,3 +96,24 @@ export async function checkDeployment({ demo, origin }: Services): Promise<Secur
     },
   ]
 }
+
+/** Gives a control only for the fallback PostgreSQL, because the libraries of another one cannot be read. */
+export async function checkDatabaseBuild({ demo, hasOutdatedDatabase }: Services): Promise<SecurityControl[]> {
+  if (demo || (await hasOutdatedDatabase?.()) !== true) return []
+  return [
+    {
+      key: 'databaseBuild',
+      title: say('数据库组件', 'Database components'),
+      source: citeBaseline('8.1.4.4'),
+      state: 'NOT_MET',
+      finding: say(
+        '内置的备用 PostgreSQL 带有 OpenSSL 1.1.1，该版本已于2023年9月停止维护。',
+        'The fallback PostgreSQL carries OpenSSL 1.1.1, whose support ended in September 2023.',
+      ),
+      action: say(
+        '安装 PostgreSQL 18 后重启平台，或改用以 conda-forge 制作的离线包。',
+        'Install PostgreSQL 18 and restart the platform, or use an offline bundle built with conda-forge.',
+      ),
+    },
+  ]
+}

@@ -39,8 +39,9 @@ export async function checkAudit(services: Services, now: Date): Promise<Securit
 }
 
 /** Describes the process that answers. */
-export async function checkAccessLog({ accessLog }: Services): Promise<SecurityControl[]> {
+export async function checkAccessLog({ accessLog }: Services, isAuditFailing: boolean): Promise<SecurityControl[]> {
   const { retentionDays, isWriting, droppedLines, syslog } = await accessLog.status()
+  const isFailing = isAuditFailing || syslog?.isConnected === false
   return [
     {
       key: 'accessLog',
@@ -62,13 +63,13 @@ export async function checkAccessLog({ accessLog }: Services): Promise<SecurityC
       key: 'syslog',
       title: say('日志外送', 'Log forwarding'),
       source: citeBaseline('8.1.4.3'),
-      state: syslog?.protocol === 'udp' ? 'MANUAL' : metIf(syslog !== null && syslog.isConnected && syslog.droppedLines === 0),
+      state: syslog?.protocol === 'udp' && !isFailing ? 'MANUAL' : metIf(syslog !== null && !isFailing && syslog.droppedLines === 0),
       finding:
         syslog === null
           ? say('未配置 syslog。', 'No syslog server is configured.')
           : say(
-              `已配置 syslog（${syslog.protocol}），已知丢失${syslog.droppedLines}条。`,
-              `Syslog is configured (${syslog.protocol}). Lines known to be lost: ${syslog.droppedLines}.`,
+              `已配置 syslog（${syslog.protocol}），${isFailing ? '当前发送失败，正在重试，' : ''}已知丢失${syslog.droppedLines}条。`,
+              `Syslog is configured (${syslog.protocol}). ${isFailing ? 'Sending fails and is being retried. ' : ''}Lines known to be lost: ${syslog.droppedLines}.`,
             ),
       action: say(
         '配置日志服务器并保持连通，在接收端核对；UDP 无法确认送达。',
