@@ -10,6 +10,8 @@ import { join, relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import manifest from '../package.json' with { type: 'json' }
 import { linkLibraries } from '../server/postgres/installation.ts'
+import { writeCopyleftNotices } from './copyleft.ts'
+import { installLocked } from './lockedPackages.ts'
 import { findUnloadable, maxGlibc } from './nativeCode.ts'
 import { type Architecture, architectures, type CondaPackage, installRuntime } from './runtime.ts'
 import { writeBundleSbom } from './sbom.ts'
@@ -92,12 +94,9 @@ async function writeBundle(work: string, options: Options): Promise<void> {
   await cp(join(import.meta.dirname, 'linux'), folder, { recursive: true })
   const runtime = await addRuntime(folder, options)
   if (options.tarball === undefined) run(projectRoot, 'npm', 'pack', '--silent', '--pack-destination', work)
-  const flags = `--no-save --ignore-scripts --no-audit --no-fund --loglevel=error --cpu=${arch} --libc=glibc`.split(' ')
-  run(folder, 'npm', 'install', '--prefix', folder, ...flags, tarball)
+  await writeCopyleftNotices(folder, await installLocked(folder, tarball, arch), runtime)
   if (runtime.length === 0) await addNodeFromNpm(work, folder, arch)
   await selectBinaries(folder, arch, runtime.length > 0)
-  // It names the folder in which the bundle was built, and the packages that were just removed.
-  await rm(join(folder, 'node_modules/.package-lock.json'))
   await writeBundleSbom(folder, runtime)
   run(folder, 'find', ...'node_modules -type f ( -name *.js.map -o -name *.d.ts -o -name *.d.[cm]ts ) -delete'.split(' '))
   await assertLoadable(folder, arch, runtime.length > 0)
@@ -114,8 +113,8 @@ async function writeBundle(work: string, options: Options): Promise<void> {
   console.log(`✓ ${archive}`)
   if (runtime.length === 0)
     console.error(
-      '! 此离线包的 Node 和 PostgreSQL 来自第三方的 npm 包，内置视频会议需要 glibc 2.30。\n' +
-        '  This bundle has Node and PostgreSQL from third parties’ npm packages, and its built-in video rooms need glibc 2.30.',
+      '! 此离线包的 Node 和 PostgreSQL 来自第三方的 npm 包，PostgreSQL 带有已停止维护的 OpenSSL 1.1.1，内置视频会议需要 glibc 2.30。\n' +
+        '  This bundle has Node and PostgreSQL from third parties’ npm packages. That PostgreSQL has the unsupported OpenSSL 1.1.1, and the built-in video rooms need glibc 2.30.',
     )
 }
 

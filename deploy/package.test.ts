@@ -14,6 +14,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import manifest from '../package.json' with { type: 'json' }
+import runtimeVersions from './runtimeVersions.json' with { type: 'json' }
 import { configureNginx, nginxProgram } from './localNginx.ts'
 
 const projectRoot = join(import.meta.dirname, '..')
@@ -164,6 +165,16 @@ test.skipIf(!canRunBundle)('the offline bundle has Node and PostgreSQL from cond
   expect(await run(bundle, ['find', '-type', 'f', '(', '-name', 'node', '-o', '-name', 'initdb', ')'])).toMatch(
     /^(\.\/runtime\/bin\/\w+\n){2}$/,
   )
+})
+
+test.skipIf(!canRunBundle)('the offline bundle has pinned versions, and the texts and sources for its GPL and LGPL parts', async () => {
+  const bundle = await getBundle()
+  const read = (path: string) => readFile(join(bundle, path), 'utf8')
+  const sbom = await read('sbom.cdx.json')
+  for (const [name, version] of Object.entries(runtimeVersions)) expect(sbom).toContain(`pkg:conda/${name}@${version}?`)
+  expect(await read('licenses/LGPL-3.txt')).toContain('GNU LESSER GENERAL PUBLIC LICENSE')
+  for (const name of ['readline', 'libgcc', 'sysroot_linux-64', 'libvips'])
+    expect(await read('licenses/SOURCES.md')).toMatch(new RegExp(`\\| ${name} .* https://`))
 })
 
 test.skipIf(!canRunBundle)('on glibc 2.28, the offline bundle sets up a database and loads every native library', async () => {

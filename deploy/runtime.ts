@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { majorVersion } from '../server/postgres/installation.ts'
 import { maxGlibc } from './nativeCode.ts'
+import versions from './runtimeVersions.json' with { type: 'json' }
 
 /** By Node's name of the architecture. */
 export const architectures = {
@@ -51,7 +51,7 @@ async function install(prefix: string, arch: Architecture, specs: readonly strin
 async function addMediaGlibc(runtime: string, arch: Architecture): Promise<CondaPackage[]> {
   const { platform, sysroot, loader } = architectures[arch]
   const prefix = join(runtime, 'sysroot')
-  const packages = await install(prefix, arch, ['--no-deps', `sysroot_${platform}=${mediaGlibc}`])
+  const packages = await install(prefix, arch, ['--no-deps', `sysroot_${platform}==${mediaGlibc}`])
   await cp(join(prefix, sysroot, 'lib64'), join(runtime, 'glibc'), { recursive: true, dereference: true })
   await rm(prefix, { recursive: true })
   const launcher = `#!/bin/sh\nbin=\${0%/*}\nexec "$bin/../glibc/${loader}" --library-path "$bin/../glibc" "$bin/node" "$@"\n`
@@ -60,12 +60,17 @@ async function addMediaGlibc(runtime: string, arch: Architecture): Promise<Conda
 }
 
 /**
+ * Installs the versions of runtimeVersions.json.
  * @param runtime a folder that does not exist yet
  * @returns the installed packages
  * @throws Error if micromamba is missing, or conda-forge cannot be reached
  */
 export async function installRuntime(runtime: string, arch: Architecture): Promise<CondaPackage[]> {
-  const programs = await install(runtime, arch, ['nodejs=26', `postgresql=${majorVersion}`])
+  const specs = Object.entries(versions).map(([name, version]) => `${name}==${version}`)
+  const programs = await install(runtime, arch, specs)
+  for (const { name, version } of programs)
+    if (!Object.hasOwn(versions, name))
+      console.error(`! ${name} ${version} 未锁定版本 / is not pinned; add it to deploy/runtimeVersions.json`)
   for (const folder of unusedFolders) await rm(join(runtime, folder), { recursive: true, force: true })
   // The launcher puts this folder on PATH, where the other packages' tools would hide the system's.
   for (const name of await readdir(join(runtime, 'bin'))) if (!keptPrograms.test(name)) await rm(join(runtime, 'bin', name))
