@@ -82,6 +82,7 @@ export async function restoreBackup(
     await loadDatabase(client, folder, manifest, progress)
     await client.query('select graphile_worker.force_unlock_workers(array(select locked_by from graphile_worker.jobs))')
     if (!keepSessions) await client.query('update platform.session set revoked_at = $1 where revoked_at is null', [new Date()])
+    await failFinishedExports(client)
     try {
       for (const path of leftovers) await rm(join(dataDir, path))
       await mkdir(dirname(keyFile), { recursive: true })
@@ -121,6 +122,18 @@ export async function restoreBackup(
     await migrate(database.url, folders)
     return { manifest, keyFile, pending, audit: await checkAudit(config, database.url, progress) }
   }).finally(() => database.stop())
+}
+
+/** A backup holds no export files (files.ts), and a bucket may have deleted them since. */
+async function failFinishedExports(client: pg.Client): Promise<void> {
+  if (!(await hasTable(client, 'papers.export'))) return
+  const failure = {
+    zh: '系统已从备份恢复，导出文件未保留，请重新导出。',
+    en: 'The system was restored from a backup, which has no export files. Export again.',
+  }
+  await client.query(`update papers.export set state = 'FAILED', failure = $1, key_sealed = null, bytes = null where state = 'READY'`, [
+    failure,
+  ])
 }
 
 const notEmptyError = (setting: string) =>

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest'
+import { listExports } from '#contract/portal/exports'
 import { getFile, putFile } from '#contract/portal/files'
 import { type App, newKeys, readConfig, setClock, transact, uploadAudit, verifyAudit, Witness, writeKeys } from '#platform'
 import { databaseUrl, runStatement, waitForOpenTransactions, resetClock } from '#test-app'
@@ -119,6 +120,12 @@ describe('a backup under writes', { timeout }, () => {
     const app = await openYigongli(readConfig(source), source.DATABASE_URL)
     session = await signInSecretary(app.http)
     acknowledgedBefore = uploads.push(await write(app, session, witness))
+    await runStatement(
+      source.DATABASE_URL,
+      `insert into papers.export (account_id, id, post_id, kind, organisation_id, organisation_name, options, title, state, total, key_sealed, expires_at)
+      select account_id, id, id, 'national.getRosterBook', node_id, '甲村', '{}', '{"zh":"名册","en":"Roster"}', 'READY', 0, '', '2100-01-01'
+      from platform.post where id = '${session.postId}'`,
+    )
     const finished = new AbortController()
     const backup = createBackup(source, backups, quiet).finally(() => finished.abort())
     while (!finished.signal.aborted) uploads.push(await write(app, session, witness))
@@ -166,6 +173,10 @@ describe('a backup under writes', { timeout }, () => {
     setClock(new Date(Date.now() + 120_000))
     const newSession = await signInSecretary(app.http)
     expect(await readVisible(app.http, newSession)).toEqual(fixture.visible)
+
+    expect((await new Person(app.http, newSession).call(listExports)).items, 'a backup holds no export files').toMatchObject([
+      { state: 'FAILED', failure: { zh: expect.stringContaining('请重新导出') } },
+    ])
 
     const restored = await query(second.url, `select from platform.file where name = 'a.pdf'`)
     expect(restored.length).toBeGreaterThanOrEqual(acknowledgedBefore)

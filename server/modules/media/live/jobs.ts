@@ -16,13 +16,26 @@ async function getNode(ctx: Context, organisationId: string): Promise<Node> {
   return node
 }
 
+async function giveUpReplay(within: RunInTransaction, services: Services, id: string, segments: readonly Segment[]): Promise<void> {
+  for (const segment of segments) await removeSegmentFiles(services, segment)
+  await within(async (ctx) => {
+    await ctx.query(sql`delete from live.segment where broadcast_id = ${id}`)
+    await ctx.query(sql`update live.broadcast set is_replay_shown = false where id = ${id} and replay_asset_id is null`)
+  })
+}
+
 /** Joins all parts into one asset. MPEG-TS segments are joined by appending them. */
 async function importRecording(within: RunInTransaction, services: Services, id: string): Promise<void> {
   const { title, organisationId, replayAssetId } = await within((ctx) =>
     ctx.get(sql<BroadcastRow>`select * from live.broadcast where id = ${id}`),
   )
   if (replayAssetId !== null) return
-  const [node, segments] = await within((ctx) => Promise.all([getNode(ctx, organisationId), listSegments(ctx, id)]))
+  const [node, recorded] = await within((ctx) => Promise.all([getNode(ctx, organisationId), listSegments(ctx, id)]))
+  // A restored database can name segments that were deleted meanwhile.
+  const segments: Segment[] = []
+  for (const segment of recorded)
+    if ((await services.files.storage.stat(segmentKey(id, 'high', segment.sequence))) !== undefined) segments.push(segment)
+  if (segments.length === 0) return giveUpReplay(within, services, id, recorded)
   async function* readAll(): AsyncGenerator<Buffer> {
     for (const { sequence } of segments) yield* services.files.encrypted.read(within, segmentKey(id, 'high', sequence))
   }
