@@ -30,7 +30,7 @@ export type Line = 'good' | 'poor' | 'sound'
 
 /**
  * Identifies the connecting page; `id` survives a lost connection. A page that reconnects automatically (`isBack`) does not displace
- * another page of the same user.
+ * another page of the same user. A page that may publish is present only once its uplink has connected.
  */
 export interface Knocking {
   id: string
@@ -49,11 +49,14 @@ export type FromPage =
   /** The participants to receive in high resolution (null lets the server choose), and the downlink quality. */
   | { type: 'want'; large: string[] | null; line: Line }
   | { type: 'say'; data: unknown }
+  /** Whether the page has found that its audio and video do not connect, or have stopped. */
+  | { type: 'media'; hasNoMedia: boolean }
 
 export type ToPage =
   | { type: 'welcome'; key: string; mayPublish: boolean; relays: { urls: string[]; username: string; credential: string }[] }
   | { type: 'ping' }
-  | { type: 'participants'; all: Participant[] }
+  /** `all` has those who are present, and the receiver. `withoutMedia` has those whose audio and video do not get through. */
+  | { type: 'participants'; all: Participant[]; withoutMedia?: Pick<Participant, 'key' | 'name'>[] }
   | { type: 'answer'; sdp: string }
   /** Maps each downlink `mid` to its participant. Includes an offer when the connection must be renegotiated. */
   | { type: 'down'; sdp?: string; mids: Record<string, string> }

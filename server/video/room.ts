@@ -13,6 +13,8 @@ const roomLimits = { publishing: 30, present: 200 }
 const maxLargeVideos = 4
 /** Changes within this time are sent as one update. */
 const batchDelayMs = 30
+/** A person without media stays listed this long after a failed attempt, which bridges the pause before the next one. */
+const retryGapMs = 15_000
 
 /** A client's WebSocket. */
 export interface ClientSocket {
@@ -29,6 +31,10 @@ export interface Seat {
   self: Pick<Participant, 'isMuted' | 'shows' | 'signs'>
   want: { large: string[] | null; line: Line }
   up: 'none' | 'offered' | 'live'
+  /** Whether the stay has begun. Until then the seat receives no media, and the others do not see it. */
+  isPresent: boolean
+  /** When the page reported that it has no media, in epoch milliseconds. */
+  noMediaSince: number | undefined
   part: PendingNote | undefined
   /** The last message of each kind, so that only changes are sent. */
   readonly said: Map<string, string>
@@ -68,6 +74,8 @@ export class Room {
   readonly #parts: RoomDependencies
   /** By person, in order of joining. */
   readonly #seats = new Map<string, Seat>()
+  /** By person: the seats whose last attempt failed for lack of media. */
+  readonly #retrying = new Map<string, Seat>()
   #recorded: readonly string[] = []
   #muted: readonly string[] = []
   #willArrange = false
@@ -97,15 +105,24 @@ export class Room {
       self: { isMuted: true, shows: null, signs: {} },
       want: { large: null, line: 'good' },
       up: 'none',
+      isPresent: false,
+      noMediaSince: undefined,
       part: undefined,
       said: new Map([['wanted', '[]']]),
     }
-    this.#parts.owed.begin(seat.stay)
+    // A watcher has no uplink to check, and a program that is not a page may want only the messages.
+    if (!mayPublish || page.knocking === undefined) this.#beginStay(seat)
     this.#seats.set(person, seat)
     this.#parts.media.seat(seat.stay.id, (report) => this.#reported(seat, report))
     page.tell({ type: 'welcome', key: person, mayPublish, relays: relaysFor(this.#parts.relay, seat.stay.id) })
     this.follow(state)
     return seat
+  }
+
+  #beginStay(seat: Seat): void {
+    seat.isPresent = true
+    seat.stay.since = Date.now()
+    this.#parts.owed.begin(seat.stay)
   }
 
   #note(of: PendingNote['of'], person: string): PendingNote {
@@ -134,12 +151,16 @@ export class Room {
       media.order({ do: 'publish', seat: seat.stay.id, room: this.#id, sdp: message.sdp })
     }
     if (message.type === 'answer') media.order({ do: 'answer', seat: seat.stay.id, sdp: message.sdp })
-    if (message.type === 'say')
+    if (message.type === 'say' && seat.isPresent)
       for (const other of this.#seats.values()) if (other !== seat) other.page.tell({ type: 'message', from: person, data: message.data })
     if (message.type === 'self')
       seat.self = { isMuted: message.isMuted || !mayPublish, shows: mayPublish ? message.shows : null, signs: message.signs }
     if (message.type === 'want') seat.want = { large: message.large, line: message.line }
-    if (message.type === 'self' || message.type === 'want') this.#changed()
+    if (message.type === 'media') {
+      seat.noMediaSince = message.hasNoMedia ? (seat.noMediaSince ?? Date.now()) : undefined
+      this.#retrying.delete(person)
+    }
+    if (message.type === 'self' || message.type === 'want' || message.type === 'media') this.#changed()
   }
 
   send(data: unknown, to: readonly string[] | undefined): void {
@@ -152,10 +173,17 @@ export class Room {
     this.#seats.delete(seat.granted.person)
     this.#record(seat)
     this.#parts.media.order({ do: 'leave', seat: seat.stay.id })
-    this.#parts.owed.end(seat.stay, { at, why })
+    if (seat.isPresent) this.#parts.owed.end(seat.stay, { at: Math.min(at, seat.noMediaSince ?? at), why })
+    if (why === 'lost' && seat.noMediaSince !== undefined) this.#awaitRetry(seat)
     if (why !== 'left' && why !== 'lost') seat.page.tell({ type: 'end', why })
     seat.page.hangUp()
     this.#changed()
+  }
+
+  #awaitRetry(seat: Seat): void {
+    const { person } = seat.granted
+    this.#retrying.set(person, seat)
+    setTimeout(() => this.#retrying.get(person) === seat && this.#retrying.delete(person) && this.#changed(), retryGapMs).unref()
   }
 
   /** Disconnects all participants as `lost`. Their clients reconnect automatically. */
@@ -167,6 +195,7 @@ export class Room {
     if (report.said === 'answer') seat.page.tell({ type: 'answer', sdp: report.sdp })
     if (report.said === 'live') {
       seat.up = 'live'
+      if (!seat.isPresent) this.#beginStay(seat)
       this.#record(seat)
       this.#changed()
     }
@@ -207,19 +236,27 @@ export class Room {
     this.#willArrange = true
   }
 
+  #toParticipant(seat: Seat): Participant {
+    const { person: key, name, mayPublish } = seat.granted
+    const isMuted = seat.self.isMuted || this.#muted.includes(key)
+    return { key, name, mayPublish, isRecorded: this.#isRecorded(seat), ...seat.self, isMuted }
+  }
+
   #arrange(): void {
     this.#willArrange = false
     const seats = [...this.#seats.values()]
-    const all = seats.map((seat) => {
-      const { person: key, name, mayPublish } = seat.granted
-      const isMuted = seat.self.isMuted || this.#muted.includes(key)
-      return { key, name, mayPublish, isRecorded: this.#isRecorded(seat), ...seat.self, isMuted }
-    })
-    const allText = JSON.stringify(all)
+    const all = seats.filter(({ isPresent }) => isPresent).map((seat) => this.#toParticipant(seat))
+    const withoutMedia = [...seats, ...this.#retrying.values()]
+      .filter(({ noMediaSince }) => noMediaSince !== undefined)
+      .map(({ granted }) => ({ key: granted.person, name: granted.name }))
+    const allText = JSON.stringify([all, withoutMedia])
     const live = seats.filter(({ up }) => up === 'live')
     const pictures = new Set<string>()
     for (const seat of seats) {
-      if (hasChanged(seat, 'all', allText)) seat.page.tell({ type: 'participants', all })
+      const waiting = seat.isPresent ? [] : [this.#toParticipant(seat)]
+      if (hasChanged(seat, 'all', allText + JSON.stringify(waiting)))
+        seat.page.tell({ type: 'participants', all: [...all, ...waiting], withoutMedia })
+      if (!seat.isPresent) continue
       const wanted = subscriptionsFor(
         seat,
         live.filter((other) => other !== seat),

@@ -22,6 +22,7 @@ const Message: z.ZodType<FromPage> = z.discriminatedUnion('type', [
     signs: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])).refine(fitsJsonLength(1000)),
   }),
   z.object({ type: z.literal('want'), large: z.array(z.string().max(100)).max(30).nullable(), line: z.enum(['good', 'poor', 'sound']) }),
+  z.object({ type: z.literal('media'), hasNoMedia: z.boolean() }),
   z.object({ type: z.literal('say'), data: z.unknown().refine(fitsJsonLength(2000)) }),
 ])
 
@@ -29,9 +30,9 @@ const Message: z.ZodType<FromPage> = z.discriminatedUnion('type', [
 const rateLimits = { words: 5, messages: 60 }
 /**
  * Seconds of silence before a client counts as lost (ICE would take thirty). The limit is longer while its media arrives, because then only
- * TCP is slow.
+ * TCP is slow. `forMedia` limits the wait for a page's uplink, during which no module checks its access.
  */
-const timeoutSeconds = { silent: 4, flowing: 30, forHello: 10 }
+const timeoutSeconds = { silent: 4, flowing: 30, forHello: 10, forMedia: 30 }
 const maxBufferedBytes = 4 * 2 ** 20
 
 export interface Admitted {
@@ -68,6 +69,7 @@ export function serveVideoSocket(socket: WebSocket, parts: SocketDependencies): 
   let counts = { words: 0, messages: 0 }
   // Count timer ticks, not elapsed time, so that a stall of this process does not time out clients.
   let silent = 0
+  let waited = 0
   let lastActivityAt = Date.now()
 
   const markLost = () => (admitted === undefined ? page.hangUp() : admitted.room.leave(admitted.seat, 'lost', lastActivityAt))
@@ -76,6 +78,7 @@ export function serveVideoSocket(socket: WebSocket, parts: SocketDependencies): 
     counts = { words: 0, messages: 0 }
     silent += 1
     if (admitted === undefined) return void (silent >= timeoutSeconds.forHello && markLost())
+    if (!admitted.seat.isPresent && ++waited > timeoutSeconds.forMedia) return markLost()
     const isFlowing = parts.isFlowing(admitted.seat)
     if (isFlowing) lastActivityAt = Date.now()
     if (silent >= (isFlowing ? timeoutSeconds.flowing : timeoutSeconds.silent) || Date.now() > (admitted.seat.granted.until ?? Infinity))

@@ -191,3 +191,46 @@ test('recordings play at full length after a crash and over a poor connection', 
     if (probed.error === undefined) expect([probed.status, probed.stderr]).toEqual([0, ''])
   }
 })
+
+/** With this flag Chromium sends no UDP. */
+const withoutUdp = ['--force-webrtc-ip-handling-policy=disable_non_proxied_udp']
+const hasNoMedia = (page: Page) => page.evaluate(() => window.bare.room.view().hasNoMedia)
+
+test('where UDP is blocked from the start or later, both sides are told and the person is not present', async () => {
+  const id = 'blocked'
+  await harness.video.open(id)
+  const [open, closed] = await Promise.all([harness.device(), harness.device(undefined, withoutUdp)])
+  const [host, later, never, watcher] = await Promise.all([
+    harness.enter(open, id, 'host'),
+    harness.enter(open, id, 'later', { relay }),
+    harness.enter(closed, id, 'never'),
+    harness.enter(closed, id, 'watcher', { watches: true }),
+  ])
+  const present = async () =>
+    (await harness.video.list())
+      .flatMap((one) => (one.room === id ? one.present.map(({ person }) => person) : []))
+      .filter((person) => person !== 'watcher')
+      .sort()
+  const reported = () =>
+    host.evaluate(() =>
+      window.bare.room
+        .view()
+        .withoutMedia.map(({ key }) => key)
+        .sort(),
+    )
+  await waitForMedia(host, ['later'])
+  expect(await present()).toEqual(['host', 'later'])
+  expect(await participantKeys(host)).not.toContain('never')
+
+  relay.conditions = { loss: 1 }
+  await expect.poll(reported).toEqual(['later', 'never', 'watcher'])
+  await expect.poll(present).toEqual(['host'])
+  expect(await Promise.all([host, later, never, watcher].map(hasNoMedia))).toEqual([false, true, true, true])
+
+  relay.conditions = {}
+  await never.evaluate(() => window.bare.room.leave())
+  await expect.poll(reported).toEqual(['watcher'])
+  expect([await present(), await hasNoMedia(later)]).toEqual([['host', 'later'], false])
+  expect(harness.events.filter(({ person }) => person === 'never')).toEqual([])
+  await Promise.all([open.close(), closed.close()])
+})

@@ -27,6 +27,16 @@ const recordTracks = (device: BrowserContext) =>
     navigator.mediaDevices.getDisplayMedia = () => navigator.mediaDevices.getUserMedia({ video: true })
   })
 
+/** Until the page is reloaded, it may send media only through a relay, and there is none. */
+const blockMedia = (page: Page) =>
+  page.evaluate(() => {
+    window.RTCPeerConnection = class extends RTCPeerConnection {
+      constructor(configuration?: RTCConfiguration) {
+        super({ ...configuration, iceTransportPolicy: 'relay' })
+      }
+    }
+  })
+
 const countTracks = (page: Page) => page.evaluate(() => (globalThis as WithTracks).tracks.length)
 const isMicrophoneOn = (page: Page) =>
   page.evaluate(() => (globalThis as WithTracks).tracks.some(({ kind, enabled }) => kind === 'audio' && enabled))
@@ -62,7 +72,13 @@ export async function runVideoDesk(site: TestSite): Promise<void> {
   await phone.goto(`${site.url}/rooms/${items[0]?.roomId}`)
   await phone.getByRole('button', { name: '加入会议' }).waitFor()
   expect(await countTracks(phone)).toBe(0)
+  await blockMedia(phone)
   await press(phone, '接听')
+  await phone.getByRole('alert').getByText('请改用手机流量').waitFor()
+  await desk.getByText('盘秀英的音视频未接通').waitFor()
+  await Promise.all([row(station).getByText('音视频未接通').waitFor(), panel.getByText('已接入 0').waitFor()])
+  await Promise.all([checkPage(phone, 'video-no-media-phone'), saveScreenshot(desk, 'video-no-media-host')])
+  await phone.reload()
   for (const page of [desk, phone]) await expect.poll(() => remoteVideoWidth(page), pollOptions).toBeGreaterThan(0)
   expect(await isMicrophoneOn(phone)).toBe(true)
 

@@ -12,7 +12,7 @@ import { basename, join } from 'node:path'
 import { pino } from 'pino'
 import type { Browser, Page } from 'playwright-core'
 import { build, type Rolldown } from 'vite'
-import { Video, type VideoEvent } from '#video'
+import { Video, type VideoEvent, type VideoSettings } from '#video'
 import { pageHeaders } from '../../../server/staticPages.ts'
 import { launchBrowser } from '../browser.ts'
 import { startJanus } from './janus.ts'
@@ -50,13 +50,18 @@ async function buildPage(): Promise<string> {
 
 export type VideoHarness = Awaited<ReturnType<typeof createVideoHarness>>
 
-export async function createVideoHarness() {
+export async function createVideoHarness(settings: VideoSettings = {}) {
   const folder = await mkdtemp(join(tmpdir(), 'yigongli-video-'))
   const janus = process.env['ENGINE'] === 'janus' ? await startJanus(join(folder, 'janus')) : undefined
   const [script] = await Promise.all([buildPage(), writeFile(join(folder, 'voice.wav'), createVoiceWav())])
   const key = randomUUID()
   const sign = (text: string) => createHmac('sha256', key).update(text).digest()
-  const video = new Video({ folder, sign, log: pino({ level: process.env['LOG_LEVEL'] ?? 'error' }), settings: { janus: janus?.settings } })
+  const video = new Video({
+    folder,
+    sign,
+    log: pino({ level: process.env['LOG_LEVEL'] ?? 'error' }),
+    settings: { ...settings, janus: janus?.settings },
+  })
   /** All engine events. A `recorded` event points to a copy of the file that lasts until `close`. */
   const events: VideoEvent[] = []
   video.listen(async (event) => {
@@ -86,13 +91,14 @@ export async function createVideoHarness() {
     events,
     janus,
     /** Launches a browser with a fake camera and microphone. */
-    async device(age?: 'old'): Promise<Browser> {
+    async device(age?: 'old', flags: readonly string[] = []): Promise<Browser> {
       const browser = await launchBrowser(
         [
           '--use-fake-device-for-media-stream=fps=15',
           '--use-fake-ui-for-media-stream',
           `--use-file-for-fake-audio-capture=${join(folder, 'voice.wav')}`,
           '--autoplay-policy=no-user-gesture-required',
+          ...flags,
         ],
         age,
       )

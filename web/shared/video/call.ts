@@ -12,12 +12,16 @@ const thumbnailEdgePixels = 240
 const maxAudioLoss = 0.08
 /** Timeouts in seconds: without a server message, until media connects, and while media is disconnected. */
 const timeoutSeconds = { silent: 10, connecting: 15, disconnected: 4 }
+/** After these seconds the user and the room are told that there is no media. The attempt goes on until its timeout. */
+const warningSeconds = { connecting: 6, disconnected: 1 }
 
 export interface CallOptions {
   own: LocalMedia
   /** Returns the uplink quality. */
   lineUp: () => Line
   changed: () => void
+  /** Called whenever the attempt finds that its media connections work, or that they do not. */
+  onMediaCheck: (hasNoMedia: boolean) => void
   onMessage: (data: unknown, from: string | null) => void
   /**
    * Called once.
@@ -30,6 +34,7 @@ export class Call {
   /** This participant's key. Undefined until the server admits them. */
   me: string | undefined
   participants: Participant[] | undefined
+  withoutMedia: Pick<Participant, 'key' | 'name'>[] = []
   readonly #parts: CallOptions
   readonly #socket: WebSocket
   #up: RTCPeerConnection | undefined
@@ -85,11 +90,17 @@ export class Call {
         return this.sendOwn()
       case 'welcome':
         this.me = message.key
-        this.#down = this.#connection(message.relays)
-        if (message.mayPublish) this.#publish(this.#connection(message.relays))
+        try {
+          this.#down = this.#connection(message.relays)
+          if (message.mayPublish) this.#publish(this.#connection(message.relays))
+        } catch {
+          // Some browsers have WebRTC switched off.
+          return this.#failMedia()
+        }
         break
       case 'participants':
         this.participants = message.all
+        this.withoutMedia = message.withoutMedia ?? []
     }
     this.#parts.changed()
   }
@@ -102,7 +113,7 @@ export class Call {
   #connection(iceServers: RTCIceServer[]): RTCPeerConnection {
     const connection = new RTCPeerConnection({ iceServers, bundlePolicy: 'max-bundle' })
     connection.addEventListener('connectionstatechange', () =>
-      connection.connectionState === 'failed' ? this.#end(undefined) : this.#parts.changed(),
+      connection.connectionState === 'failed' ? this.#failMedia() : this.#parts.changed(),
     )
     this.#troubled.set(connection, 0)
     return connection
@@ -153,15 +164,25 @@ export class Call {
     })
   }
 
-  /** Ends the attempt if a timeout has passed. Call it once per second. */
+  /** Checks the media connections, and ends the attempt if a timeout has passed. Call it once per second. */
   watch(): void {
     if (++this.#silent > timeoutSeconds.silent) return this.#end(undefined)
     for (const [connection, before] of this.#troubled) {
       const state = connection.connectionState
       const seconds = state === 'connected' || connection.localDescription === null ? 0 : before + 1
       this.#troubled.set(connection, seconds)
-      if (seconds > (state === 'disconnected' ? timeoutSeconds.disconnected : timeoutSeconds.connecting)) this.#end(undefined)
+      const phase = state === 'disconnected' ? state : 'connecting'
+      if (seconds > timeoutSeconds[phase]) return this.#failMedia()
+      if (seconds > warningSeconds[phase]) this.#parts.onMediaCheck(true)
     }
+    const used = [this.#up, this.#down?.localDescription === null ? undefined : this.#down].filter((one) => one !== undefined)
+    if (used.length > 0 && used.every(({ connectionState }) => connectionState === 'connected')) this.#parts.onMediaCheck(false)
+  }
+
+  #failMedia(): void {
+    if (this.#hasEnded) return
+    this.#parts.onMediaCheck(true)
+    this.#end(undefined)
   }
 
   /** Returns the browser's uplink estimate in bits per second, or Infinity while no video is sent. */

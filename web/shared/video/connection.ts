@@ -24,6 +24,10 @@ export interface ConnectionSnapshot {
   ending: Ending | 'refused' | 'left' | undefined
   /** Participants in join order, including the local user. Empty until admitted, and unchanged while reconnecting. */
   people: RoomParticipant[]
+  /** Audio and video do not connect, or have stopped, as on a network that blocks UDP. It stays true through the retries. */
+  hasNoMedia: boolean
+  /** The other people for whom that is so. */
+  withoutMedia: Pick<Participant, 'key' | 'name'>[]
   /** The connection quality: the worse of uplink and downlink. */
   line: Line
 }

@@ -9,6 +9,8 @@ import { LocalMedia } from './localMedia.ts'
 /** Backoff between attempts. Up to 100% jitter is added, because all participants may disconnect at once. */
 const backoffMilliseconds = { first: 200, longest: 3000 }
 const grantTimeoutMilliseconds = 15_000
+/** A page that has not been admitted after this long has no media either, for example because a proxy blocks WebSockets. */
+const admissionSeconds = 15
 /** Uplink bits per second. Below `good` the connection is poor. Below `poor`, video takes bandwidth from audio. */
 const minUplinkBits = { good: 150_000, poor: 90_000 }
 
@@ -22,7 +24,7 @@ export function joinRoom(options: JoinOptions): Connection {
     changed()
   })
   let call: Call | undefined
-  let view: ConnectionSnapshot = { state: 'connecting', ending: undefined, people: [], line: 'good' }
+  let view: ConnectionSnapshot = { state: 'connecting', ending: undefined, people: [], hasNoMedia: false, withoutMedia: [], line: 'good' }
   let known: { me: string | undefined; participants: Participant[] } = { me: undefined, participants: [] }
   let streams = new Map<string, MediaStream>()
   let lastSent = new Map<string, string>()
@@ -30,6 +32,8 @@ export function joinRoom(options: JoinOptions): Connection {
   let large: string[] | null = null
   let ending: ConnectionSnapshot['ending']
   let failures = 0
+  let isMediaBroken = false
+  let secondsOutside = 0
   let retryTimer: ReturnType<typeof setTimeout> | undefined
 
   async function attempt(): Promise<void> {
@@ -47,6 +51,7 @@ export function joinRoom(options: JoinOptions): Connection {
           own: localMedia,
           lineUp: () => up.line,
           changed,
+          onMediaCheck,
           onMessage: (data, from) => options.onMessage?.(data, from),
           ended: (why) => (why === undefined ? scheduleRetry() : end(why)),
         },
@@ -54,6 +59,12 @@ export function joinRoom(options: JoinOptions): Connection {
     } catch {
       scheduleRetry()
     }
+  }
+
+  function onMediaCheck(hasNoMedia: boolean): void {
+    if (hasNoMedia === isMediaBroken) return
+    isMediaBroken = hasNoMedia
+    changed()
   }
 
   function scheduleRetry(): void {
@@ -94,6 +105,7 @@ export function joinRoom(options: JoinOptions): Connection {
     const self = { isMuted: localMedia.isMuted, shows: localMedia.picture?.source.shows ?? null, signs }
     sendIfChanged({ type: 'self', ...self, shows: up.line === 'sound' ? null : self.shows })
     sendIfChanged({ type: 'want', large, line: down.line })
+    sendIfChanged({ type: 'media', hasNoMedia: isMediaBroken })
     if (call?.participants !== undefined) known = { me: call.me, participants: call.participants }
     const before = streams
     streams = new Map()
@@ -112,12 +124,15 @@ export function joinRoom(options: JoinOptions): Connection {
     })
     const pendingState = view.state === 'connecting' ? 'connecting' : 'reconnecting'
     const state = ending !== undefined ? 'ended' : call?.isConnected === true ? 'connected' : pendingState
-    view = { state, ending, people: ending === undefined ? people : [], line: worseOf(up.line, down.line) }
+    const hasNoMedia = ending === undefined && (isMediaBroken || (known.me === undefined && secondsOutside >= admissionSeconds))
+    const withoutMedia = call?.withoutMedia.filter(({ key }) => key !== known.me) ?? []
+    view = { state, ending, people: ending === undefined ? people : [], hasNoMedia, withoutMedia, line: worseOf(up.line, down.line) }
     for (const listener of listeners) listener()
   }
 
   async function checkQuality(): Promise<void> {
     call?.watch()
+    if (known.me === undefined && ++secondsOutside === admissionSeconds) changed()
     if (call?.isConnected !== true) return
     failures = 0
     const [bitsUp, isChoked] = await Promise.all([call.bitsUp(), call.isChokedDown()])

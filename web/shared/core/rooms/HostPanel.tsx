@@ -68,11 +68,14 @@ function Side({ here, side: { id, name, isUnit, phone, seatIds, state, mark } }:
   const isPresent = mark === 'PRESENT'
   const shownMark = mark ?? (isCalling ? 'WAITING' : 'ABSENT')
   const isAway = state !== 'CONNECTED' && state !== 'RINGING'
+  const hasNoMedia = isAway && live.withoutMedia.some(({ key }) => seatIds.includes(key))
   return (
     <li>
       <b>{name}</b>
       <p className="acts">
-        <span className={isAway ? 'flag late' : state === 'RINGING' ? 'flag wait' : 'flag ok'}>{t(sideStates.words[state])}</span>
+        <span className={isAway ? 'flag late' : state === 'RINGING' ? 'flag wait' : 'flag ok'}>
+          {hasNoMedia ? t('rooms.noMedia.title') : t(sideStates.words[state])}
+        </span>
         {room.rollCall && (
           <span className={isPresent ? 'flag ok' : shownMark === 'WAITING' ? 'flag wait' : 'flag late'}>
             {t(`rooms.rollCall.${shownMark}`)}

@@ -15,7 +15,7 @@ export function HostRequests({ here, devices }: { here: RoomContext; devices: De
   const side = room.sides.find(({ seatIds }) => seatIds.includes(me.seatId))
   return (
     <>
-      {rollCall?.isOpen === true && side !== undefined && side.mark !== 'PRESENT' && (
+      {rollCall?.isOpen === true && side !== undefined && side.mark !== 'PRESENT' && live.state === 'connected' && !live.hasNoMedia && (
         <div className="card wait-edge" role="alert">
           <b>{t('rooms.rollCall.asked', { name: side.name })}</b>
           <button

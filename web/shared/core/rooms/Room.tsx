@@ -11,7 +11,7 @@ import { type Devices, useDevices } from './devices.ts'
 import { HostPanel } from './HostPanel.tsx'
 import { HostRequests } from './HostRequests.tsx'
 import { ParticipantList } from './ParticipantList.tsx'
-import { RecordingConsent, RoomStatus } from './RoomStatus.tsx'
+import { NoMediaAlert, RecordingConsent, RoomStatus } from './RoomStatus.tsx'
 import { isMutedByHost, type RoomContext, type Seat, useSeat } from './seat.ts'
 import { RoomAudio, VideoGrid } from './VideoGrid.tsx'
 import { useT } from './translations.ts'
@@ -96,7 +96,9 @@ function RoomEnded({ words, small, after, again }: Pick<RoomProps, 'small' | 'af
 
 function RoomThumbnail({ here }: { here: RoomContext }) {
   const t = useT()
-  const statusText = here.live.state === 'reconnecting' ? t('rooms.connecting') : here.room.recording && `● ${t('rooms.consent.running')}`
+  const { hasNoMedia, state } = here.live
+  const trouble = hasNoMedia ? t('rooms.noMedia.title') : state === 'reconnecting' && t('rooms.connecting')
+  const statusText = trouble || (here.room.recording && `● ${t('rooms.consent.running')}`)
   return (
     <div className="room room-small" data-state={here.live.state}>
       <VideoGrid here={here} small />
@@ -152,6 +154,7 @@ function RoomLayout({ here, problem, devices }: { here: RoomContext; problem: Pr
   return (
     <section className="room" aria-label={room.title} data-state={live.state}>
       <div className="room-main">
+        <NoMediaAlert here={here} />
         <RecordingConsent here={here} />
         {devices && <HostRequests here={here} devices={devices} />}
         <RoomStatus here={here} {...(devices && { trouble: devices.trouble })} />

@@ -42,17 +42,34 @@ export function RecordingConsent({ here: { room, me, act } }: { here: RoomContex
   )
 }
 
+/** Tells the user that their own audio and video do not get through, and what to do. */
+export function NoMediaAlert({ here: { live, me } }: { here: RoomContext }) {
+  const t = useT()
+  if (!live.hasNoMedia) return null
+  return (
+    <div className="card wait-edge" role="alert">
+      <b>{t('rooms.noMedia.title')}</b>
+      <p>{t(me.part === 'WATCHER' ? 'rooms.noMedia.watcher' : 'rooms.noMedia.participant')}</p>
+      <p>{t('rooms.noMedia.remedy')}</p>
+    </div>
+  )
+}
+
 export function RoomStatus({ here: { room, live, me }, trouble = {} }: { here: RoomContext; trouble?: Devices['trouble'] }) {
   const t = useT()
   const isAlone = live.state === 'connected' && me.part !== 'WATCHER' && !live.people.some(({ isMe, mayPublish }) => !isMe && mayPublish)
   const hadCompany = room.people.some(({ seatId, part, spans }) => seatId !== me.seatId && part !== 'WATCHER' && spans.length > 0)
   const watchers = live.people.filter(({ mayPublish, isMe }) => !mayPublish && !isMe).map(({ name }) => name)
+  // A guest sees only the participants who are connected.
+  const withoutMedia = me.part === 'GUEST' ? [] : live.withoutMedia.map(({ name }) => name)
   const lines = [
-    live.state === 'reconnecting' && ['late', t('rooms.reconnecting')],
+    live.state === 'connecting' && !live.hasNoMedia && ['accent', t('rooms.noMedia.checking')],
+    withoutMedia.length > 0 && ['late', t('rooms.noMedia.others', { names: withoutMedia.join(t('rooms.and')) })],
+    live.state === 'reconnecting' && !live.hasNoMedia && ['late', t('rooms.reconnecting')],
     live.state === 'connected' && live.line !== 'good' && ['wait', t(`rooms.line.${live.line}`)],
     ...Object.entries(trouble).map(([device, what]) => what !== undefined && ['wait', t(dynamicKey(`rooms.trouble.${device}.${what}`))]),
     ...room.rung.map(({ whom, state }) => [state === 'RINGING' ? 'accent' : 'late', t(dynamicKey(`rooms.rung.${state}`), { whom })]),
-    isAlone && room.rung.length === 0 && ['accent', t(hadCompany ? 'rooms.othersGone' : 'rooms.alone')],
+    isAlone && room.rung.length + withoutMedia.length === 0 && ['accent', t(hadCompany ? 'rooms.othersGone' : 'rooms.alone')],
     watchers.length > 0 && ['accent', t('rooms.watching', { names: watchers.join(t('rooms.and')) })],
   ].filter((line) => line !== false)
   return (
