@@ -4,6 +4,7 @@ import { operation } from '../operation.ts'
 import { Day, Done, Id, idParams, line, Moment, optionalVersion, page, PageQuery, Sentence, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { maxDurationSeconds } from './library.ts'
+import { Broadcast, getLivePlaylist, getLiveSegment } from './live.ts'
 
 /** How often a terminal reports. */
 export const heartbeatSeconds = 300
@@ -86,7 +87,7 @@ export const reportStatus = operation({
     /** Null if the browser does not tell. */
     freeBytes: Bytes.nullable(),
     fault: z.strictObject({ kind: z.enum(reportedFaults), at: Moment }).nullable(),
-    /** A play may be sent again, also with more seconds. It counts once. */
+    /** A play may be sent again, also with more seconds. It counts once. `filmId` may be the id of a broadcast. */
     plays: z
       .array(z.strictObject({ id: Id, filmId: Id, startedAt: Moment, seconds: z.int().min(0).max(maxDurationSeconds) }))
       .max(maxPlaysPerReport),
@@ -117,6 +118,47 @@ export const listFilmCaptions = operation({
   nameless: true,
   params: idParams('filmId'),
   returns: z.object({ items: z.array(z.object({ language: z.string(), label: Sentence, vtt: z.string() })) }),
+  fails: ['NOT_PAIRED', 'NOT_FOUND'],
+})
+
+export const listTerminalBroadcasts = operation({
+  id: 'terminals.listBroadcasts',
+  method: 'GET',
+  path: '/terminal/broadcasts',
+  summary: { zh: '终端查询本级和上级的直播', en: 'List the running and announced broadcasts for this terminal' },
+  access: byTerminal,
+  nameless: true,
+  /** At most ten: the running ones, the nearest level first, and then the others by their start. `isLive` stays true during a break. */
+  returns: z.object({
+    items: z.array(Broadcast.pick({ id: true, title: true, speaker: true, startsAt: true, hlsUrl: true }).extend({ isLive: z.boolean() })),
+  }),
+  fails: ['NOT_PAIRED'],
+})
+
+/** A media element cannot send headers, so `hlsUrl` has a ticket for one terminal and one broadcast. */
+const TicketQuery = z.strictObject({ ticket: z.string().max(100).default('') })
+
+export const getTerminalPlaylist = operation({
+  id: 'terminals.getLivePlaylist',
+  method: 'GET',
+  path: '/terminal/broadcasts/:broadcastId/playlists/:name',
+  summary: { zh: '终端下载直播的播放列表', en: 'Download an HLS playlist of a broadcast to a terminal' },
+  access: { public: true },
+  params: getLivePlaylist.params,
+  query: TicketQuery,
+  returns: z.unknown(),
+  fails: ['NOT_PAIRED', 'NOT_FOUND'],
+})
+
+export const getTerminalSegment = operation({
+  id: 'terminals.getLiveSegment',
+  method: 'GET',
+  path: '/terminal/broadcasts/:broadcastId/segments/:name',
+  summary: { zh: '终端下载直播的分片', en: 'Download an HLS segment of a broadcast to a terminal' },
+  access: { public: true },
+  params: getLiveSegment.params,
+  query: TicketQuery,
+  returns: z.unknown(),
   fails: ['NOT_PAIRED', 'NOT_FOUND'],
 })
 

@@ -1,10 +1,11 @@
-/** The television's home page: the coming showings, and the films to choose from. */
+/** The television's home page: the coming showings, and the broadcasts and films to choose from. */
 import { type ReactElement, useEffect, useRef } from 'react'
 import { formatDateTime } from '../shared/dates.ts'
 import { formatBytes } from '../shared/formatBytes.ts'
 import { useLanguage, useT } from '../shared/i18n.ts'
 import { LanguageSwitch } from '../shared/LanguageSwitch.tsx'
 import { Cover } from '../shared/illustrations/Cover.tsx'
+import type { Broadcast } from './broadcasts.ts'
 import type { Showing } from './schedule.ts'
 import type { Film, Lineup } from './storage.ts'
 import type { TerminalState } from './terminal.ts'
@@ -18,16 +19,19 @@ interface HomeProps {
   /** The film that gets the focus. Default: the first. */
   focusId: string | undefined
   onPlay: (filmId: string) => void
+  onWatch: (broadcast: Broadcast) => void
 }
 
 /** As many as fit on the screen. */
 const maxShowings = 6
+const maxBroadcasts = 3
 
-export function Home({ state, lineup, films, showings, now, focusId, onPlay }: HomeProps): ReactElement {
+export function Home({ state, lineup, films, showings, now, focusId, onPlay, onWatch }: HomeProps): ReactElement {
   const t = useT()
   const language = useLanguage()
   const focusRef = useRef<HTMLButtonElement>(null)
   const focused = films.find(({ id }) => id === focusId) ?? films[0]
+  const broadcasts = state.isOnline === true ? state.broadcasts.slice(0, maxBroadcasts) : []
   useEffect(() => focusRef.current?.focus(), [])
   const format = (moment: number) => formatDateTime(new Date(moment).toISOString(), language)
   function describeFile({ id, bytes }: Film): string {
@@ -43,15 +47,30 @@ export function Home({ state, lineup, films, showings, now, focusId, onPlay }: H
         <span>
           {lineup.organisationName}（{lineup.name}）
         </span>
-        <b role="status">{t(state.isOnline ? 'tv.online' : 'tv.offline')}</b>
+        <b role="status">{t(state.isOnline === undefined ? 'tv.pairing.connecting' : state.isOnline ? 'tv.online' : 'tv.offline')}</b>
         <span>{format(now)}</span>
         <LanguageSwitch />
       </header>
       <section>
+        {broadcasts.length > 0 && (
+          <>
+            <h2>{t('tv.live.heading')}</h2>
+            <ul className="tv-broadcasts">
+              {broadcasts.map((broadcast) => (
+                <li key={broadcast.id}>
+                  <button type="button" onClick={() => onWatch(broadcast)}>
+                    <time>{broadcast.isLive ? t('tv.live.onAir') : formatDateTime(broadcast.startsAt, language)}</time>
+                    <b>{broadcast.title}</b>
+                  </button>
+                </li>
+              ))}
+            </ul>
+          </>
+        )}
         <h2>{t('tv.schedule')}</h2>
         {showings.length === 0 && <p>{t('tv.noShowings')}</p>}
         <ol className="tv-showings">
-          {showings.slice(0, maxShowings).map(({ film, start }) => (
+          {showings.slice(0, broadcasts.length === 0 ? maxShowings : maxShowings - 1 - broadcasts.length).map(({ film, start }) => (
             <li key={start}>
               <time>{start <= now ? t('tv.onAir') : format(start)}</time>
               <b>{film.title}</b>

@@ -1,9 +1,8 @@
 /** One film on the whole screen: its download if it is not stored yet, then its playback. */
 import { type ReactElement, type SyntheticEvent, useEffect, useEffectEvent, useRef, useState } from 'react'
-import { newId } from '../shared/device.ts'
 import { useT } from '../shared/i18n.ts'
 import { Player } from '../shared/media/player/Player.tsx'
-import { isBackKey } from './remote.ts'
+import { useBackKey, useCloseWhenIdle, useKeys, usePlayLog } from './fullScreen.ts'
 import { type Film, readFile } from './storage.ts'
 import type { Terminal, TerminalState } from './terminal.ts'
 
@@ -18,48 +17,19 @@ interface PlaybackProps {
 type Source = Parameters<typeof Player>[0]['source']
 
 const skipSeconds = 15
-/** A power cut loses at most this much of a play. */
-const logEverySeconds = 10
-
-/** Calls the listener before the focus or the video element gets the key. */
-function useKeys(listener: (event: KeyboardEvent) => void): void {
-  const onKey = useEffectEvent(listener)
-  useEffect(() => {
-    const handle = (event: KeyboardEvent) => onKey(event)
-    window.addEventListener('keydown', handle, true)
-    return () => window.removeEventListener('keydown', handle, true)
-  }, [])
-}
-
-/** A message or a paused film that viewers have left behind must not keep the next showing from starting. */
-function useCloseWhenIdle(isIdle: boolean, minutes: number, onClose: () => void): void {
-  const close = useEffectEvent(onClose)
-  useEffect(() => {
-    const timer = isIdle ? setTimeout(() => close(), minutes * 60_000) : undefined
-    return () => clearTimeout(timer)
-  }, [isIdle, minutes])
-}
 
 export function Screening({ state, ...props }: PlaybackProps & { state: TerminalState }): ReactElement {
   const { terminal, film, onClose } = props
   const t = useT()
   const [hasFailed, setFailed] = useState(false)
-  useKeys((event) => isBackKey(event) && onClose())
-  const close = useEffectEvent(onClose)
+  useBackKey(onClose)
   useEffect(() => {
-    // Gives a back key that only navigates an entry to leave, instead of the page.
-    if (history.state === null) history.pushState('screening', '')
-    const onBack = () => close()
-    window.addEventListener('popstate', onBack)
     terminal.choose(film.id)
-    return () => {
-      window.removeEventListener('popstate', onBack)
-      terminal.choose(undefined)
-    }
+    return () => terminal.choose(undefined)
   }, [terminal, film.id])
   const isStored = state.stored.includes(film.id)
   const fault = hasFailed ? 'PLAYBACK' : state.downloadFaults[film.id]?.kind
-  useCloseWhenIdle(fault !== undefined || (!isStored && !state.isOnline), 2, onClose)
+  useCloseWhenIdle(fault !== undefined || (!isStored && state.isOnline === false), 120, onClose)
 
   function fail(): void {
     setFailed(true)
@@ -70,7 +40,7 @@ export function Screening({ state, ...props }: PlaybackProps & { state: Terminal
   return (
     <main className="tv-message">
       <h1>{film.title}</h1>
-      <p role="status">{t(fault === undefined ? (state.isOnline ? 'tv.fetching' : 'tv.needsNetwork') : `tv.faults.${fault}`)}</p>
+      <p role="status">{t(fault === undefined ? (state.isOnline === false ? 'tv.needsNetwork' : 'tv.fetching') : `tv.faults.${fault}`)}</p>
       {fault === undefined && <progress value={share} aria-label={t('tv.fetching')} />}
       <small>{t('tv.keys.back')}</small>
     </main>
@@ -101,24 +71,9 @@ function useSource({ db }: Terminal, film: Film, onError: () => void): Source | 
   return source
 }
 
-/** Logs the parts that were really played. @returns the listener for the video's `played` ranges */
-function usePlayLog(terminal: Terminal, filmId: string): (played: TimeRanges) => void {
-  const [play] = useState(() => ({ id: newId(), filmId, startedAt: new Date(terminal.now()).toISOString() }))
-  const progress = useRef({ seconds: 0, logged: 0 })
-  async function log(): Promise<void> {
-    const { seconds } = progress.current
-    progress.current.logged = seconds
-    // Playback goes on when a full disk has no room for the log.
-    if (seconds > 0) await terminal.logPlay({ ...play, seconds }).catch(() => {})
-  }
-  const finish = useEffectEvent(() => log().then(terminal.wake))
-  useEffect(() => () => void finish(), [])
-  return (played) => {
-    const lengths = Array.from({ length: played.length }, (_, n) => played.end(n) - played.start(n))
-    progress.current.seconds = Math.max(progress.current.seconds, Math.round(lengths.reduce((sum, length) => sum + length, 0)))
-    if (progress.current.seconds >= progress.current.logged + logEverySeconds) void log()
-  }
-}
+/** The seconds that were really played, without pauses and skipped parts. */
+const playedSeconds = ({ played }: HTMLVideoElement): number =>
+  Array.from({ length: played.length }, (_, n) => played.end(n) - played.start(n)).reduce((sum, length) => sum + length, 0)
 
 function Playback({ terminal, film, startAt, onClose, onError }: PlaybackProps & { onError: () => void }): ReactElement {
   const t = useT()
@@ -128,12 +83,12 @@ function Playback({ terminal, film, startAt, onClose, onError }: PlaybackProps &
   const [status, setStatus] = useState({ position: startAt, isPaused: false, isMuted: false })
   /** Restarts the animation that shows the bar for a few seconds. */
   const [presses, setPresses] = useState(0)
-  useCloseWhenIdle(status.isPaused, 30, onClose)
+  useCloseWhenIdle(status.isPaused, 1800, onClose)
 
   function observe({ target: video }: SyntheticEvent): void {
     if (!(video instanceof HTMLVideoElement)) return
     videoRef.current = video
-    logPlayed(video.played)
+    logPlayed(playedSeconds(video))
     setStatus({ position: video.currentTime, isPaused: video.paused, isMuted: video.muted })
   }
   useKeys((event) => {

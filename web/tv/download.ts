@@ -5,14 +5,14 @@ import { type Database, deleteFile, type Film, partsOf, readFile } from './stora
 
 export const partBytes = 2 * 1024 * 1024
 /** Enough for a part at 100 kbit/s. */
-const timeoutMilliseconds = 180_000
+const timeoutSeconds = 180
 /** The browser can only hash a file that is in memory. */
 const maxHashedBytes = 128 * 1024 * 1024
 
 /** Aborts after the time limit, because a request on a dead line may never end. */
-export function timeoutSignal(): AbortSignal {
+export function timeoutSignal(seconds = timeoutSeconds): AbortSignal {
   const controller = new AbortController()
-  setTimeout(() => controller.abort(), timeoutMilliseconds)
+  setTimeout(() => controller.abort(), seconds * 1000)
   return controller.signal
 }
 
@@ -33,8 +33,9 @@ async function fetchPart(secret: string, film: Film, first: number): Promise<Blo
   }).catch(unreachable)
   if (response.status !== 206) {
     await response.body?.cancel()
-    // 502 and 504 come from a proxy whose server is down.
-    throw new Problem([502, 504].includes(response.status) ? 'OFFLINE' : 'DOWNLOAD', response.status, '')
+    // 502 and 504 come from a proxy whose server is down, and a web page from a gateway that blocks the line.
+    const isForeignPage = response.ok && response.headers.get('content-type')?.startsWith('text/html') === true
+    throw new Problem(isForeignPage || [502, 504].includes(response.status) ? 'OFFLINE' : 'DOWNLOAD', response.status, '')
   }
   return new Blob([await response.arrayBuffer().catch(unreachable)])
 }

@@ -22,7 +22,7 @@ async function start(): Promise<void> {
   if (root === null) throw new Error('the page has no root')
   const terminal = await Terminal.open()
   void terminal.run()
-  window.addEventListener('online', terminal.wake)
+  for (const event of ['online', 'offline']) window.addEventListener(event, terminal.wake)
   window.addEventListener('keydown', moveFocusWithArrows)
   createRoot(root).render(
     <StrictMode>

@@ -1,7 +1,8 @@
-/** The terminal's background work: pairing, reports, downloads and the playout log. The pages only show its state. */
-import { heartbeatSeconds, maxPlaysPerReport, reportStatus, requestPairingCode } from '#contract/media/terminals'
+/** The terminal's background work: pairing, reports, broadcasts, downloads and the playout log. The pages only show its state. */
+import { heartbeatSeconds, listTerminalBroadcasts, maxPlaysPerReport, reportStatus, requestPairingCode } from '#contract/media/terminals'
 import { call, Problem } from '../shared/client.ts'
 import { newDisplaySecret } from '../shared/displaySecret.ts'
+import { type Broadcast, secondsUntilNextPoll } from './broadcasts.ts'
 import { downloadNextPart, isUnreachable, refreshCaptions, timeoutSignal } from './download.ts'
 import { isLicensed, listShowings } from './schedule.ts'
 import { type Database, deleteFile, type Fault, type Film, listFiles, openDatabase, type Play, type Settings } from './storage.ts'
@@ -9,7 +10,9 @@ import { type Database, deleteFile, type Fault, type Film, listFiles, openDataba
 export interface TerminalState extends Settings {
   /** Shown while the terminal is not paired. */
   code: string | null
-  isOnline: boolean
+  /** Whether the platform replied to the last request. Undefined in the first seconds, until that is known. */
+  isOnline: boolean | undefined
+  broadcasts: Broadcast[]
   /** Ids of the films that can be played. */
   stored: string[]
   download: { filmId: string; share: number } | null
@@ -19,8 +22,14 @@ export interface TerminalState extends Settings {
 
 const pairingPollSeconds = 3
 const reconnectSeconds = 30
+/** Without a reply for this long the terminal shows that it is offline. A later reply still counts. */
+const replySeconds = 8
+const pollTimeoutSeconds = 30
 /** A failed download is not repeated sooner, because it may fetch the whole file each time. */
 const retryMilliseconds = 3_600_000
+
+const hasNoReply = (error: unknown): boolean =>
+  (error as Error).name === 'AbortError' || (error instanceof Problem && error.code === 'OFFLINE')
 
 function newSettings(): Settings {
   return { secret: newDisplaySecret(), lineup: null, clock: { lastContact: 0, ahead: 0 }, playbackFault: null }
@@ -32,12 +41,15 @@ export class Terminal {
   /** The film that a viewer has chosen. It is fetched first and never evicted. */
   #chosenId: string | undefined
   #reportDue = 0
+  #pollDue = 0
+  #isPolling = false
+  #areDownloadsHeld = false
   #endSleep = (): void => {}
   readonly #listeners = new Set<() => void>()
 
   private constructor(db: Database, settings: Settings) {
     this.db = db
-    this.#state = { ...settings, code: null, isOnline: true, stored: [], download: null, downloadFaults: {} }
+    this.#state = { ...settings, code: null, isOnline: undefined, broadcasts: [], stored: [], download: null, downloadFaults: {} }
   }
 
   static async open(): Promise<Terminal> {
@@ -61,11 +73,14 @@ export class Terminal {
   /** Reports as soon as possible. */
   readonly wake = (): void => {
     this.#reportDue = 0
+    this.#pollDue = 0
     this.#endSleep()
   }
 
   /** Runs until the page closes. */
   async run(): Promise<never> {
+    // Apart from the steps, because one part of a film can take minutes.
+    setInterval(() => void this.pollBroadcasts(), 1000)
     for (;;) {
       const seconds = await this.step()
       if (seconds === 0 || this.#reportDue === 0) continue
@@ -86,10 +101,35 @@ export class Terminal {
       return (await this.#download()) ? 0 : Math.max(0, this.#reportDue - performance.now()) / 1000
     } catch (error) {
       if (error instanceof Problem && error.code === 'NOT_PAIRED') return this.#reset()
-      this.#set({ isOnline: false, code: null, download: null })
+      this.#set({ code: null, download: null, ...(hasNoReply(error) && { isOnline: false }) })
       this.#reportDue = performance.now() + 1
       await this.#deleteOldFiles().catch(() => {})
       return reconnectSeconds
+    }
+  }
+
+  /** Asks for the broadcasts if that is due and the last request has ended. */
+  async pollBroadcasts(): Promise<void> {
+    if (this.#state.lineup === null || this.#isPolling || performance.now() < this.#pollDue) return
+    this.#isPolling = true
+    try {
+      const request = call(listTerminalBroadcasts, { secret: this.#state.secret }, timeoutSignal(pollTimeoutSeconds))
+      this.#set({ broadcasts: (await this.#awaitReply(request, 'items')).items })
+    } catch (error) {
+      // The next report makes the terminal forget everything.
+      if (error instanceof Problem && error.code === 'NOT_PAIRED') this.wake()
+    }
+    const seconds = secondsUntilNextPoll(this.#state.broadcasts, this.now())
+    this.#pollDue = performance.now() + Math.min(seconds, this.#state.isOnline === true ? Infinity : reconnectSeconds) * 1000
+    this.#isPolling = false
+  }
+
+  /** Leaves the line to a live broadcast. @returns a function that lets the downloads go on */
+  holdDownloads(): () => void {
+    this.#areDownloadsHeld = true
+    return () => {
+      this.#areDownloadsHeld = false
+      this.wake()
     }
   }
 
@@ -143,16 +183,36 @@ export class Terminal {
     return this.#state.lineup === null ? [] : listShowings(this.#state.lineup, this.now()).map(({ film }) => film)
   }
 
+  /**
+   * Sets `isOnline` by the outcome of a request.
+   * @param field every reply of the platform has it, unlike the JSON of a gateway
+   * @throws Problem
+   */
+  async #awaitReply<T>(request: Promise<T>, field: keyof T): Promise<T> {
+    const timer = setTimeout(() => this.#set({ isOnline: false }), replySeconds * 1000)
+    try {
+      const reply = await request
+      if (reply?.[field] === undefined) throw new Problem('OFFLINE', 0, '')
+      this.#set({ isOnline: true })
+      return reply
+    } catch (error) {
+      this.#set({ isOnline: !hasNoReply(error) })
+      throw error
+    } finally {
+      clearTimeout(timer)
+    }
+  }
+
   async #isPaired(): Promise<boolean> {
-    const { code } = await call(requestPairingCode, { secret: this.#state.secret }, timeoutSignal())
-    this.#set({ code, isOnline: true })
+    const { code } = await this.#awaitReply(call(requestPairingCode, { secret: this.#state.secret }, timeoutSignal()), 'code')
+    this.#set({ code })
     return code === null
   }
 
   /** Forgets everything after an unpairing. */
   async #reset(): Promise<0> {
     await Promise.all((['films', 'parts', 'plays'] as const).map((store) => this.db.clear(store)))
-    await this.#save({ ...newSettings(), stored: [], download: null, downloadFaults: {} })
+    await this.#save({ ...newSettings(), broadcasts: [], stored: [], download: null, downloadFaults: {} })
     return 0
   }
 
@@ -169,9 +229,9 @@ export class Terminal {
       fault: playbackFault ?? missing.map(({ id }) => downloadFaults[id]).find(Boolean) ?? null,
       plays,
     }
-    const answer = await call(reportStatus, { secret, body }, timeoutSignal())
+    const answer = await this.#awaitReply(call(reportStatus, { secret, body }, timeoutSignal()), 'lineup')
     const lastContact = Date.parse(answer.now)
-    await this.#save({ isOnline: true, lineup: answer.lineup ?? lineup, clock: { lastContact, ahead: lastContact - Date.now() } })
+    await this.#save({ lineup: answer.lineup ?? lineup, clock: { lastContact, ahead: lastContact - Date.now() } })
     // A play that has grown in the meantime is sent again.
     for (const { id, seconds } of plays) if ((await this.db.get('plays', id))?.seconds === seconds) await this.db.delete('plays', id)
     await this.#deleteOldFiles()
@@ -203,7 +263,7 @@ export class Terminal {
     const { secret, stored, downloadFaults } = this.#state
     const isWanted = ({ id }: Film) => !stored.includes(id) && Date.parse(downloadFaults[id]?.at ?? '1970') < this.now() - retryMilliseconds
     const film = [...this.#films().filter(({ id }) => id === this.#chosenId), ...this.#scheduledFilms()].find(isWanted)
-    if (film === undefined) return false
+    if (film === undefined || this.#areDownloadsHeld) return false
     try {
       const share = await downloadNextPart(this.db, secret, film)
       this.#set({ download: { filmId: film.id, share } })

@@ -63,8 +63,12 @@ export async function playOnTerminal(site: TestSite, { title }: { id: string; ti
     await card.getByText('已下载').waitFor()
     await tv.evaluate(async () => void (await navigator.serviceWorker.ready))
 
-    proxy.break()
+    // A line that takes requests and never replies.
+    proxy.holdAfter(0)
     await tv.reload()
+    await card.waitFor()
+    expect(await tv.getByText('已联网').count()).toBe(0)
+    proxy.break()
     await tv.getByText('未联网').waitFor()
     await checkPage(tv, 'tv-home')
     const focused = () => tv.locator(':focus').innerText()

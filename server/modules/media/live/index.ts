@@ -9,7 +9,9 @@ import { broadcastTasks } from './notifications.ts'
 import { routes } from './routes.ts'
 import { listenForRtmp } from './rtmp.ts'
 
-export { Encoder } from './encoder.ts'
+export { Encoder, type Quality } from './encoder.ts'
+export { getPlaylist, readSegment } from './segments.ts'
+export { isForStation, listStationBroadcasts } from './stations.ts'
 
 export const live: Module = {
   name: 'live',

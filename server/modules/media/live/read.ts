@@ -11,7 +11,7 @@ export type BroadcastView = z.output<typeof Broadcast>
 export const deviceQuery = (deviceId: string): string => (deviceId === '' ? '' : `?device=${deviceId}`)
 
 /** After eight seconds without a segment, the players have used up their buffer. */
-const hasSignal = sql`b.state = 'LIVE' and b.last_segment_at > platform.now() - interval '8 seconds'`
+export const hasSignal = sql`b.state = 'LIVE' and b.last_segment_at > platform.now() - interval '8 seconds'`
 
 const viewColumns = (ctx: Context, deviceId: string): RawBuilder<unknown> => sql`
   b.id, b.organisation_id, o.short_name as organisation_name, b.title, b.speaker, b.announcement, b.audience, b.starts_at, b.ends_at,

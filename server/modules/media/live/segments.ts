@@ -1,6 +1,16 @@
 /** Stored segments, and the HLS playlists that are built from their rows. Any web process can serve them, also after a restart. */
 import { buffer } from 'node:stream/consumers'
-import { type Context, DomainError, insert, isMissingContent, type RunInTransaction, type Services, sql, type TableRow } from '#platform'
+import {
+  type Context,
+  DomainError,
+  insert,
+  isMissingContent,
+  type RawBuilder,
+  type RunInTransaction,
+  type Services,
+  sql,
+  type TableRow,
+} from '#platform'
 import { broadcastsWithOrganisation, isViewer } from './audience.ts'
 import { qualities, type Quality, qualityNames, segmentSeconds } from './encoder.ts'
 
@@ -47,19 +57,26 @@ export async function addSegment(
 }
 
 /** After a normal end, viewers may finish the last seconds. @throws DomainError NOT_FOUND */
-const getWatchable = (ctx: Context, id: string): Promise<{ isEnded: boolean }> =>
+const getWatchable = (ctx: Context, id: string, mayWatch = isViewer(ctx)): Promise<{ isEnded: boolean }> =>
   ctx.get(sql<{ isEnded: boolean }>`
     select b.state = 'ENDED' as is_ended from ${broadcastsWithOrganisation}
-    where b.id = ${id} and b.state in ('LIVE', 'ENDED') and b.is_replay_shown and ${isViewer(ctx)}`)
+    where b.id = ${id} and b.state in ('LIVE', 'ENDED') and b.is_replay_shown and ${mayWatch}`)
 
 /**
  * Builds a playlist.
  * @param name `master` or a quality
  * @param query appended to every address
+ * @param mayWatch SQL that replaces the check of the caller
  * @throws DomainError NOT_FOUND, also for a caller outside the audience
  */
-export async function getPlaylist(ctx: Context, id: string, name: Quality | 'master', query: string): Promise<string> {
-  const { isEnded } = await getWatchable(ctx, id)
+export async function getPlaylist(
+  ctx: Context,
+  id: string,
+  name: Quality | 'master',
+  query: string,
+  mayWatch?: RawBuilder<boolean>,
+): Promise<string> {
+  const { isEnded } = await getWatchable(ctx, id, mayWatch)
   const header = ['#EXTM3U', '#EXT-X-VERSION:3', '#EXT-X-INDEPENDENT-SEGMENTS']
   if (name === 'master') {
     const variants = Object.entries(qualities).flatMap(([quality, { width, height, video, audio }]) => [
@@ -87,9 +104,19 @@ export async function getPlaylist(ctx: Context, id: string, name: Quality | 'mas
   ].join('\n')
 }
 
-/** @param name such as `low-12.ts` @throws DomainError NOT_FOUND, also for a caller outside the audience */
-export async function readSegment(within: RunInTransaction, { files }: Services, id: string, name: string): Promise<Buffer> {
-  await within((ctx) => getWatchable(ctx, id))
+/**
+ * @param name such as `low-12.ts`
+ * @param mayWatch SQL that replaces the check of the caller
+ * @throws DomainError NOT_FOUND, also for a caller outside the audience
+ */
+export async function readSegment(
+  within: RunInTransaction,
+  { files }: Services,
+  id: string,
+  name: string,
+  mayWatch?: RawBuilder<boolean>,
+): Promise<Buffer> {
+  await within((ctx) => getWatchable(ctx, id, mayWatch))
   const [quality, sequence] = name.split(/[-.]/)
   const key = segmentKey(id, quality as Quality, Number(sequence))
   return buffer(files.encrypted.read(within, key)).catch((error: unknown) =>

@@ -19,8 +19,14 @@ const asRecord = <T>(ctx: Context, id: string, work: (ctx: Context) => Promise<T
  * Runs work for the calling terminal.
  * @throws DomainError NOT_PAIRED
  */
-export function asTerminal<T>(ctx: Context, work: (ctx: Context, terminal: PairedTerminal) => Promise<T>): Promise<T> {
-  const id = displayIdOf(ctx.caller.secret)
+export const asTerminal = <T>(ctx: Context, work: (ctx: Context, terminal: PairedTerminal) => Promise<T>): Promise<T> =>
+  asTerminalWithId(ctx, displayIdOf(ctx.caller.secret), work)
+
+/**
+ * Runs work for a terminal that the caller has authenticated.
+ * @throws DomainError NOT_PAIRED
+ */
+export function asTerminalWithId<T>(ctx: Context, id: string, work: (ctx: Context, terminal: PairedTerminal) => Promise<T>): Promise<T> {
   return asRecord(ctx, id, async (own) => {
     const stored = await own.find(sql<Pick<Terminal, 'name' | 'organisationId'>>`
       select name, organisation_id from terminals.terminal where id = ${id} and unpaired_at is null`)

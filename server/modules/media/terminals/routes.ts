@@ -1,6 +1,8 @@
 import * as contract from '#contract/media/terminals'
 import { openDownload, readCaptions, type ReleasedFilm } from '#modules/media/library'
-import { type Context, DomainError, done, handle, type RouteHandler, type Services } from '#platform'
+import { getPlaylist, type Quality, readSegment } from '#modules/media/live'
+import { type Context, DomainError, done, handle, handleInSteps, type RouteHandler, type Services } from '#platform'
+import { getAudienceOfTicket, listBroadcasts } from './broadcasts.ts'
 import { findFilms, listNewestFilms, rememberFilm, toTerminalFilm } from './films.ts'
 import { asTerminal, issueCode, pair } from './pairing.ts'
 import { removeSlot, resolveSchedule, saveSlot } from './schedule.ts'
@@ -30,6 +32,16 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listFilmCaptions, (ctx, { params }) =>
     withFilm(ctx, params.filmId, async (own, { assetId }) => ({ items: await readCaptions(own, assetId) })),
   ),
+  handle(contract.listTerminalBroadcasts, (ctx) => asTerminal(ctx, (own, terminal) => listBroadcasts(own, services.secrets, terminal))),
+  handle(contract.getTerminalPlaylist, async (ctx, { params: { broadcastId, name }, query: { ticket }, answer }) => {
+    const audience = await getAudienceOfTicket(ctx, services.secrets, broadcastId, ticket)
+    const playlist = await getPlaylist(ctx, broadcastId, name.split('.')[0] as Quality | 'master', `?ticket=${ticket}`, audience)
+    answer.bytes(Buffer.from(playlist), 'application/vnd.apple.mpegurl')
+  }),
+  handleInSteps(contract.getTerminalSegment, async ({ params: { broadcastId, name }, query: { ticket }, answer }, within) => {
+    const audience = await within((ctx) => getAudienceOfTicket(ctx, services.secrets, broadcastId, ticket))
+    answer.bytes(await readSegment(within, services, broadcastId, name, audience), 'video/mp2t')
+  }),
 
   handle(contract.listTerminals, (ctx, { node, query }) => list(ctx, node, query)),
   handle(contract.countTerminals, (ctx, { node }) => countByState(ctx, node)),

@@ -1,7 +1,8 @@
 import { createHash, randomBytes, randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { putCaptions } from '#contract/media/library'
+import { cutOffBroadcast, putBroadcast } from '#contract/media/live'
 import * as contract from '#contract/media/terminals'
 import type { BodyIn, QueryIn } from '#contract/operation'
 import { listMyTasks } from '#contract/portal/tasks'
@@ -246,6 +247,52 @@ test('the list is searched, filtered and paged within the organisation', async (
   expect((await province.refusal(contract.listTerminals, { params: at('省委'), query: { cursor: 'x' } })).code).toBe('INVALID')
 })
 
+test('a slot that is based on an old version is refused', async () => {
+  const { params, body } = slotInput('乙村党支部', 7, '03:00', await releaseFilm('夜校'))
+  await province.call(contract.putSlot, { params, body })
+  onTestFinished(async () => void (await province.call(contract.deleteSlot, { params })))
+  await expectNoLostUpdate({
+    readVersion: async () =>
+      (await province.call(contract.listSlots, { params: at('乙村党支部') })).items.find(({ id }) => id === params.slotId)?.version,
+    save: (which, version) => province.ask(contract.putSlot, { params, body: { ...body, time: `04:0${which}`, version } }),
+  })
+})
+
+test('a terminal gets the broadcasts of its own and higher levels, streams them with its ticket, and its plays count', async () => {
+  const [terminal, outsider] = [await pairAt('甲村党支部'), await pairAt('丙村党支部')]
+  const params = { ...at('甲县委'), broadcastId: randomUUID() }
+  const { broadcastId } = params
+  const [startsAt = '', endsAt = ''] = [5, 65].map((minutes) => new Date(Date.now() + minutes * 60_000).toISOString())
+  await province.call(putBroadcast, { params, body: { title: '冬训', speaker: '陈老师', audience: 'MEMBERS', startsAt, endsAt } })
+  const listFor = async ({ secret }: { secret: string }) => (await testApp.stranger.call(contract.listTerminalBroadcasts, { secret })).items
+  expect([await listFor(terminal), await listFor(outsider)]).toMatchObject([[{ title: '冬训', isLive: false, hlsUrl: null }], []])
+
+  await testApp.app.services.files.encrypted.write(`live/${broadcastId}-low-0.ts`, Buffer.from('picture'))
+  await testApp.inside(async (ctx) => {
+    await ctx.query(insert('live.segment', { broadcastId, sequence: 0, part: 0, startSeconds: 0, seconds: 2 }))
+    await ctx.query(sql`update live.broadcast set state = 'LIVE', last_segment_at = platform.now() + interval '1 minute'`)
+  })
+  const ticket = (await listFor(terminal))[0]?.hlsUrl?.split('ticket=')[1] ?? ''
+  const askSegment = (given: string) =>
+    testApp.stranger.ask(contract.getTerminalSegment, { params: { broadcastId, name: 'low-0.ts' }, query: { ticket: given } })
+  const playlist = await testApp.stranger.ask(contract.getTerminalPlaylist, {
+    params: { broadcastId, name: 'low.m3u8' },
+    query: { ticket },
+  })
+  expect(String(playlist.body)).toContain(`../segments/low-0.ts?ticket=${ticket}`)
+  expect(String((await askSegment(ticket)).body)).toBe('picture')
+  for (const wrong of ['', terminal.id, ticket.replace(terminal.id, outsider.id)]) expect((await askSegment(wrong)).status).toBe(404)
+
+  await terminal.report({ plays: [{ id: randomUUID(), filmId: broadcastId, startedAt: new Date().toISOString(), seconds: 1800 }] })
+  const totals = await province.call(contract.listPlayTotals, { params: at('甲县委'), query: { q: '冬训' } })
+  expect(totals.items).toMatchObject([{ name: '冬训（直播）', plays: 1, minutes: 30 }])
+
+  await province.call(cutOffBroadcast, { params, body: {} })
+  expect([await listFor(terminal), (await askSegment(ticket)).status]).toEqual([[], 404])
+  await province.call(contract.unpairTerminal, { params: terminal.params })
+  expect((await askSegment(ticket)).status).toBe(403)
+})
+
 test('a terminal follows its organisation through a move, a merger and a dissolution', async () => {
   const terminal = await pairAt('乙村党支部')
   const filmId = await releaseFilm('医保')
@@ -267,14 +314,4 @@ test('a terminal follows its organisation through a move, a merger and a dissolu
   expect(await terminal.lineup()).toMatchObject({ organisationName: '甲村党支部', slots: [{ weekday: 3 }] })
   await change('甲村党支部', { kind: 'DISSOLVE' })
   expect((await terminal.row())?.organisationName).toBe('甲镇党委')
-})
-
-test('a slot that is based on an old version is refused', async () => {
-  const { params, body } = slotInput('乙村党支部', 7, '03:00', await releaseFilm('夜校'))
-  await province.call(contract.putSlot, { params, body })
-  await expectNoLostUpdate({
-    readVersion: async () =>
-      (await province.call(contract.listSlots, { params: at('乙村党支部') })).items.find(({ id }) => id === params.slotId)?.version,
-    save: (which, version) => province.ask(contract.putSlot, { params, body: { ...body, time: `04:0${which}`, version } }),
-  })
 })
