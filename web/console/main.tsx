@@ -9,6 +9,7 @@ import { features } from './features.ts'
 import { registerFeatures } from './ui/navigation.ts'
 // Imported last, so that they override the pages' styles.
 import './narrow.css'
+import '../shared/print.css'
 import './print.css'
 
 registerFeatures(features)

@@ -6,6 +6,7 @@
 import pg from 'pg'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { expectPrintout } from './printout.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
@@ -62,6 +63,10 @@ test('the auditor finds who opened a member record and detects tampering in the 
   await page.getByText('暂无校验记录').waitFor()
   await page.getByRole('button', { name: '立即校验' }).click()
   await page.getByText(/未发现异常/).waitFor()
+  await page.getByRole('button', { name: '打印' }).waitFor()
+  await expectPrintout('console/portal/identity/audit/WitnessPart.tsx', page.getByRole('button', { name: '打印' }), {
+    has: ['未发现异常', ...(await page.locator('.facts code').allInnerTexts())],
+  })
 
   await queryAsOwner(`update platform.audit set actor_name = '别人' where operation = 'members.getMember' and actor_name = '李阿普'`)
   // The button ignores clicks while verification runs.

@@ -11,6 +11,7 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
 import { checkCharacter } from '#rules'
+import { expectPrintout } from './printout.ts'
 import { type TestSite, checkBothThemes, saveScreenshot, checkPage, createTestSite, syncClock } from './testSite.ts'
 
 let site: TestSite
@@ -190,12 +191,11 @@ test('a clerk completes six tasks online', { timeout: 600_000 }, async () => {
   await press('F9', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter')
   await print()
   await checkPage(page, 'counter-receipt')
-  await page.emulateMedia({ media: 'print' })
-  const text = await page.locator('body').innerText()
-  await saveScreenshot(page, 'counter-paper')
-  await page.emulateMedia({ media: null })
-  for (const part of [...card, granny.name]) expect(text).toContain(part)
-  expect(text).not.toContain(farmer.name)
+  await expectPrintout('console/core/cases/counter/Receipt.tsx', page.getByRole('button', { name: '打印回执' }), {
+    has: [granny.name, ...card],
+    lacks: [farmer.name],
+    pages: 1,
+  })
 })
 
 test('the counter says when it is ready for offline work, and notices a line that hangs', async () => {

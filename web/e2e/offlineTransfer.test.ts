@@ -12,6 +12,7 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sql, transact } from '#platform'
 import { launchBrowser } from './browser.ts'
+import { expectPrintout } from './printout.ts'
 import { a11yViolations, type TestSite, saveScreenshot, chooseDemoUser, createTestSite } from './testSite.ts'
 
 const recorder = '白云芬'
@@ -204,6 +205,10 @@ test('a package reaches the server through a second phone by QR codes, and its r
     input.setInputFiles({ name: fileName, mimeType: 'text/plain', buffer: Buffer.from(text) })
   await upload('a.txt', file)
   await office.getByText(/此前已于 .* 上传，共 [12] 项，未重复记录/).waitFor()
+  await expectPrintout('console/portal/sync/OfflinePackagesPage.tsx', office.getByRole('button', { name: '打印回执' }), {
+    has: [await office.locator('.carry-codes figcaption').first().innerText()],
+    lacks: ['打印回执'],
+  })
   await upload('b.txt', file.trim().replace(/.{8}$/, 'AAAAAAAA'))
   await office.getByText('离线数据包已被修改').waitFor()
   await upload('c.txt', '会议记录')

@@ -19,6 +19,7 @@ import { readPdf } from '../../server/test/readers/pdf.ts'
 import { editorFile, positionRows, readWord, rosterRows } from '../../server/test/fixtures/personnel.ts'
 import { connectDevices, type Devices } from './devices.ts'
 import { fillForm } from './fillForm.ts'
+import { expectPrintout } from './printout.ts'
 import { shareSession } from './signInDevice.ts'
 import { checkBothThemes, checkPage, goToConsolePage } from './testSite.ts'
 
@@ -136,6 +137,8 @@ test('a simulated change shows before and after, and goes through the meeting to
     .locator('svg')
     .waitFor()
   await checkBothThemes(desk, 'personnel-analysis')
+  // The officer's name is in the watermark.
+  await expectPrintout('intranet/appointments/LeadershipPage.tsx', button(desk, '打印'), { has: ['实配', '调整前', '调整后', '陈思远'] })
   await button(desk, '整批动议').click()
   await desk.getByLabel('批次名称').fill('第1批干部任免')
   for (const name of Object.keys(moves)) await desk.getByLabel(`${name}的任免理由`).fill(name === '杨建国' ? '接近退休年龄' : '工作需要')

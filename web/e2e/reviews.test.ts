@@ -8,6 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { dayOf } from '#rules'
+import { expectPrintout } from './printout.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite, navigateInApp, waitForLoaded, goToConsolePage } from './testSite.ts'
 
 const secretary = '李阿普'
@@ -229,14 +230,16 @@ test('a branch reviews its members', { timeout: 480_000 }, async () => {
   await office.getByRole('button', { name: '打印反馈意见书' }).click()
   await office.getByRole('heading', { name: '民主评议党员反馈意见书' }).waitFor()
   expect(await a11yViolations(office)).toEqual([])
-  await office.emulateMedia({ media: 'print' })
-  await saveScreenshot(office, 'reviews-print-letter')
-  await office.emulateMedia({ media: 'screen' })
+  const printButton = office.getByRole('button', { name: '打印', exact: true })
+  await expectPrintout('console/party-life/reviews/LetterSheet.tsx', printButton, {
+    has: ['民主评议党员反馈意见书', patrolling, await office.locator('.letter-sheet .prose').first().innerText()],
+    pages: 1,
+  })
   await office.getByRole('button', { name: '返回评议' }).click()
   await office.getByRole('region', { name: '整改事项' }).getByRole('button', { name: '打印' }).click()
   await office.getByText('上寨饮水管').waitFor()
-  await office.emulateMedia({ media: 'print' })
-  await saveScreenshot(office, 'reviews-print-list')
+  await office.getByRole('button', { name: '返回评议' }).waitFor()
+  await expectPrintout('console/party-life/reviews/ReviewsPage.tsx', printButton, { has: [last, '上寨饮水管'], lacks: ['返回评议'] })
 
   // The member sees who opened his documents and why.
   await navigateInApp(member, '/me/looked-at')

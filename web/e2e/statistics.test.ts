@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
 import { dayOf } from '#rules'
+import { expectPrintout } from './printout.ts'
 import { a11yViolations, createTestSite, saveScreenshot, type TestSite } from './testSite.ts'
 
 let site: TestSite
@@ -21,6 +22,10 @@ test('a figure of a table by unit opens its names, and the printout has every ta
   await expect.poll(() => names.count()).toBe(Math.min(count, 100))
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'console-statistics-units')
+  await expectPrintout('console/membership/statistics/UnitTablesView.tsx', page.getByRole('button', { name: '打印全部报表' }), {
+    has: ['表5 党员职业', '金水河', ...Array.from({ length: 12 }, (_, n) => `表${n + 1}`)],
+    lacks: ['打印全部报表'],
+  })
   await page.emulateMedia({ media: 'print' })
   expect(await page.getByRole('heading', { name: /^表\d+ / }).count()).toBe(12)
 })

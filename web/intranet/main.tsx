@@ -12,6 +12,7 @@ import { features, isAvailable } from './features.ts'
 import { registerFeatures } from '../console/ui/navigation.ts'
 // Imported after the features, so that they override the pages' styles.
 import '../console/narrow.css'
+import '../shared/print.css'
 import '../console/print.css'
 import { WatermarkProvider } from './rights/Watermark.tsx'
 

@@ -10,6 +10,7 @@ import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
 import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { Chart } from '../../shared/data/analytics/Chart.tsx'
 import { useT } from '../../shared/i18n.ts'
+import { printView } from '../../shared/print.ts'
 import { useOperation } from '../../shared/query.ts'
 import { Empty } from '../../shared/states.tsx'
 import { Watermark } from '../rights/Watermark.tsx'
@@ -41,7 +42,7 @@ export function LeadershipPage() {
           <div className="toolbar">
             <FilterFields {...filters} />
             <span className="toolbar-end">
-              <Button onClick={() => print()}>{t('batches.analysis.print')}</Button>
+              <Button onClick={printView}>{t('batches.analysis.print')}</Button>
               <Button type="primary" onClick={() => setPlan(plan ?? { moves: [] })}>
                 {t('appointments.simulate')}
               </Button>

@@ -14,7 +14,7 @@ export function Facts({ rows }: { rows: readonly Fact[] }) {
         .map(([name, value, change]) => (
           <div key={name}>
             <dt>{name}</dt>
-            <dd>
+            <dd className={change && 'with-button'}>
               {linkify(value)}
               {change !== undefined && (
                 <button type="button" className="text" aria-label={t('mobile.services.changeOne', { name })} onClick={change}>

@@ -6,6 +6,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { usePrintArea } from '../../../shared/print.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
 import './activation.css'
 import '../../../shared/administration/activation/slipTranslations.ts'
@@ -14,6 +15,7 @@ export type Issued = ReturnsOf<typeof issueActivationCodes>
 
 export function Slips({ issued: { slips, expiresAt, hasMore }, onClose }: { issued: Issued; onClose: () => void }) {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const at = formatDateTime(expiresAt, useLanguage())
   const site = platformOrigin()
   const picture = useMemo(() => <QrCodeImage text={`${site}/?activate`} label={site} level="L" />, [site])
@@ -28,14 +30,14 @@ export function Slips({ issued: { slips, expiresAt, hasMore }, onClose }: { issu
             description={`${t('activation.once')} ${hasMore ? t('activation.hasMore') : ''}`}
           />
           <Flex gap={8}>
-            <Button type="primary" onClick={() => print()}>
+            <Button type="primary" onClick={printArea}>
               {t('activation.print')}
             </Button>
             <Button onClick={onClose}>{t('activation.close')}</Button>
           </Flex>
         </Flex>
       </div>
-      <div className="activation-slips">
+      <div ref={areaRef} className="activation-slips">
         {slips.map(({ name, phoneMasked, placeName, code }) => (
           <div key={code} className="activation-slip">
             <div>

@@ -5,6 +5,7 @@ import { AnnouncementDocument } from '../../../shared/administration/announcemen
 import { type Received, useHideReadingTask } from '../../../shared/administration/announcements/received.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
+import { usePrintArea } from '../../../shared/print.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -27,6 +28,7 @@ export function ReceivedDetail(props: ReceivedDetailProps): ReactElement {
 
 function Content({ params, announcement, onClose, onOpenForward }: ReceivedDetailProps & { announcement: Received }): ReactElement {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const { post, choosePost } = useSession()
   const sign = useAction(signAnnouncement)
   const [isForwarding, setForwarding] = useState(false)
@@ -51,11 +53,13 @@ function Content({ params, announcement, onClose, onOpenForward }: ReceivedDetai
         {ownForwardId !== null && (
           <Button onClick={inReceivingPost(() => onOpenForward(ownForwardId))}>{t('announcements.viewForward')}</Button>
         )}
-        <Button onClick={() => print()}>{t('console.print')}</Button>
+        <Button onClick={printArea}>{t('console.print')}</Button>
       </div>
       <FormError problem={sign.problem} />
       {isForwarding && <ForwardForm announcementId={id} onDone={onOpenForward} onLeave={() => setForwarding(false)} />}
-      <AnnouncementDocument announcement={announcement} />
+      <div ref={areaRef}>
+        <AnnouncementDocument announcement={announcement} />
+      </div>
     </>
   )
 }

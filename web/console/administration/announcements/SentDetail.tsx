@@ -13,6 +13,7 @@ import { roleNames } from '#contract/roles'
 import { AnnouncementDocument } from '../../../shared/administration/announcements/AnnouncementDocument.tsx'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { usePrintArea } from '../../../shared/print.ts'
 import { queryOptionsFor, useAction } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -38,6 +39,7 @@ export function SentDetail({ id, onClose }: { id: string; onClose: () => void })
 
 function Content({ sent, onClose }: { sent: Sent; onClose: () => void }): ReactElement {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const [step, setStep] = useState<'edit' | 'withdraw' | 'remove'>()
   const remove = useAction(removeAnnouncement)
   const { id, state, isForward } = sent
@@ -58,7 +60,7 @@ function Content({ sent, onClose }: { sent: Sent; onClose: () => void }): ReactE
         {state === 'SENT' && (
           <Button onClick={() => setStep('withdraw')}>{t(isForward ? 'announcements.withdrawForward' : 'announcements.withdraw')}</Button>
         )}
-        <Button onClick={() => print()}>{t('console.print')}</Button>
+        <Button onClick={printArea}>{t('console.print')}</Button>
         <span role="status">
           <StatusBadge tone={stateTones[state]}>{t(announcementStates.words[state])}</StatusBadge>{' '}
           {sent.isDelivering && t('announcements.receipts.delivering', { reached: sent.reached })}
@@ -79,7 +81,9 @@ function Content({ sent, onClose }: { sent: Sent; onClose: () => void }): ReactE
         </ConfirmPanel>
       )}
       {!isUnsent && sent.totals.total > 0 && <Receipts key={state} sent={sent} />}
-      <AnnouncementDocument announcement={{ ...sent, sendAt: sent.issuedAt }} />
+      <div ref={areaRef}>
+        <AnnouncementDocument announcement={{ ...sent, sendAt: sent.issuedAt }} />
+      </div>
       <AudienceSummary sent={sent} />
     </>
   )

@@ -20,6 +20,7 @@ import { ReplyAnswers, ReplyStatus } from '../../../shared/administration/forms/
 import { UpgradeNote } from '../../../shared/administration/forms/UpgradeNote.tsx'
 import { type AttachmentStore, AttachmentStoreContext, uploadAttachment } from '../../../shared/core/cases/useFileUpload.ts'
 import { useT } from '../../../shared/i18n.ts'
+import { usePrintArea } from '../../../shared/print.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { CaseForm } from '../../core/cases/CaseForm.tsx'
@@ -97,6 +98,7 @@ export function FillPane({ formId, organisationId }: { formId: string; organisat
 
 export function ReplyPane({ replyId, isPublisher = false }: { replyId: string; isPublisher?: boolean }): ReactElement {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const params = { replyId }
   const request = useOperation(getReply, { params })
   const withdrawing = useAction(withdrawReply)
@@ -105,7 +107,7 @@ export function ReplyPane({ replyId, isPublisher = false }: { replyId: string; i
   return (
     <QueryBoundary request={request}>
       {(reply) => (
-        <div className="stack printed-reply">
+        <div ref={areaRef} className="stack">
           <h3>{reply.title}</h3>
           <ReplyStatus reply={reply} />
           {mode === 'editing' && <UpgradeNote reply={reply} />}
@@ -121,7 +123,7 @@ export function ReplyPane({ replyId, isPublisher = false }: { replyId: string; i
               {isPublisher && reply.state === 'SUBMITTED' && (
                 <Button onClick={() => setMode('returning')}>{t('formDesigner.returnReply')}</Button>
               )}
-              <Button onClick={() => window.print()}>{t('formDesigner.printReply')}</Button>
+              <Button onClick={printArea}>{t('formDesigner.printReply')}</Button>
             </div>
           )}
           {mode === 'returning' && <ReturnForm reply={reply} onClose={finish} />}

@@ -11,6 +11,7 @@ import { formatOfficers } from '../../../shared/command/roster/shifts.ts'
 import { saveToDownloads } from '../../../shared/download.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { translate, useLanguage, useT } from '../../../shared/i18n.ts'
+import { printView } from '../../../shared/print.ts'
 import { monthAfter, parseMonth, weeksOf } from '../../../shared/months.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
@@ -106,7 +107,7 @@ export function RosterPage(): ReactElement {
           >
             {t('dutyRoster.export')}
           </Button>
-          <Button icon={<PrinterOutlined aria-hidden />} aria-label={t('console.print')} onClick={() => print()} />
+          <Button icon={<PrinterOutlined aria-hidden />} aria-label={t('console.print')} onClick={printView} />
           <Button type="primary" onClick={() => show({ rotation: 'yes' })}>
             {t('dutyRoster.rotation.title')}
           </Button>

@@ -10,6 +10,7 @@ import { useAnswer } from '../../../shared/data/analytics/useAnswer.ts'
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
+import { printView } from '../../../shared/print.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
@@ -59,7 +60,7 @@ function Dashboard({ subject: { key, isStock, metrics: all, dashboard } }: { sub
         {request.data && <ScopeTrail answer={request.data} onOpenUnit={openUnit} />}
         {request.data && <span className="quiet">{t('analytics.updated', { time: formatTimestamp(request.data.asOf) })}</span>}
         <PeriodField period={period} onPeriod={(next) => address.set({ period: periodText(next) })} />
-        <Button onClick={() => window.print()}>{t('analytics.print')}</Button>
+        <Button onClick={printView}>{t('analytics.print')}</Button>
       </div>
       <AnswerBoundary request={request}>
         {(answer) => (

@@ -7,6 +7,7 @@ import { packReviewStates } from '#contract/party-life/study'
 import { buildMediaUrl } from '../../../shared/buildMediaUrl.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { usePrintArea } from '../../../shared/print.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -84,6 +85,7 @@ function HallRecord({ hallId, organisationId }: { hallId: string; organisationId
 
 function HallDetails({ hall, isOwn, onEdit }: { hall: Hall; isOwn: boolean; onEdit: () => void }): ReactElement {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const localize = useLocalize()
   const closing = useAction(closeHall)
   const [isClosing, setClosing] = useState(false)
@@ -92,7 +94,7 @@ function HallDetails({ hall, isOwn, onEdit }: { hall: Hall; isOwn: boolean; onEd
   const close = () =>
     closing.run({ params: { organisationId: hall.organisationId, hallId: id }, body: {} }).finally(() => setClosing(false))
   return (
-    <div className="stack hall-record">
+    <div ref={areaRef} className="stack hall-record">
       <h3 className="title">{hall.title}</h3>
       <p>{hall.summary}</p>
       {review?.notice && <p className="late">{localize(review.notice)}</p>}
@@ -120,7 +122,7 @@ function HallDetails({ hall, isOwn, onEdit }: { hall: Hall; isOwn: boolean; onEd
             {t('curation.visit')}
           </Button>
         )}
-        <Button onClick={() => window.print()}>{t('curation.print')}</Button>
+        <Button onClick={printArea}>{t('curation.print')}</Button>
         {isOwn && isOpen && <Button onClick={() => setClosing(true)}>{t('curation.close')}</Button>}
         {review !== null && (
           <Link href={`${workPath('education', 'exhibition-hall')}&case=${review.caseId}`}>{t('curation.showReview')}</Link>

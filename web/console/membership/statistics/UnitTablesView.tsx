@@ -1,11 +1,13 @@
 /** The tables by subordinate unit (分单位报表). The screen shows one table at a time, and a printout has all of them. */
 import { Button } from 'antd'
+import type { Ref } from 'react'
 import { type ReactNode, useState } from 'react'
 import { getUnitTables, getUnitTablesWorkbook } from '#contract/membership/statistics'
 import { callForFile } from '../../../shared/client.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { useT } from '../../../shared/i18n.ts'
+import { usePrintArea } from '../../../shared/print.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
@@ -26,6 +28,7 @@ const progressOf = ({ statistics, counting, tables }: UnitReport): YearStatistic
 
 export function UnitTablesView({ params, toolbar }: { params: Params; toolbar: ReactNode }) {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const address = useUrlState()
   const [isPolling, setPolling] = useState(false)
   const request = useOperation(getUnitTables, { params }, isPolling ? polling : {})
@@ -60,9 +63,11 @@ export function UnitTablesView({ params, toolbar }: { params: Params; toolbar: R
                 <section className="stack unit-report">
                   <CountProgress params={params} year={progressOf(report)} />
                   {table?.rows.length === 0 && <p>{t('statistics.units.empty')}</p>}
-                  {table && table.rows.length > 0 && <ShownTable params={params} table={table} checks={report.checks} />}
+                  {table && table.rows.length > 0 && (
+                    <ShownTable params={params} table={table} checks={report.checks} onPrint={printArea} />
+                  )}
                 </section>
-                <PrintedTables report={report} />
+                <PrintedTables ref={areaRef} report={report} />
               </>
             )}
           </QueryBoundary>
@@ -82,7 +87,17 @@ export function UnitTablesView({ params, toolbar }: { params: Params; toolbar: R
   )
 }
 
-function ShownTable({ params, table, checks }: { params: Params; table: Table; checks: UnitReport['checks'] }) {
+function ShownTable({
+  params,
+  table,
+  checks,
+  onPrint,
+}: {
+  params: Params
+  table: Table
+  checks: UnitReport['checks']
+  onPrint: () => void
+}) {
   const t = useT()
   const address = useUrlState()
   const canOpenNames = usePermission()('read:member')
@@ -95,7 +110,7 @@ function ShownTable({ params, table, checks }: { params: Params; table: Table; c
         <Button type="primary" loading={taking === 'EXCEL'} onClick={() => take('EXCEL')}>
           {t('statistics.excel')}
         </Button>
-        <Button onClick={() => print()}>{t('statistics.units.print')}</Button>
+        <Button onClick={onPrint}>{t('statistics.units.print')}</Button>
       </div>
       <FormError problem={problem} />
       {failed > 0 && <p className="card wait-edge">{t('statistics.units.failed', { count: failed })}</p>}
@@ -108,11 +123,11 @@ function ShownTable({ params, table, checks }: { params: Params; table: Table; c
   )
 }
 
-function PrintedTables({ report: { statistics, tables, checks } }: { report: UnitReport }) {
+function PrintedTables({ ref, report: { statistics, tables, checks } }: { ref: Ref<HTMLDivElement>; report: UnitReport }) {
   const t = useT()
   if (tables === null) return null
   return (
-    <div className="on-paper printed-tables">
+    <div ref={ref} className="on-paper printed-tables">
       {tables.map((table) => (
         <section key={table.key}>
           <h2>{t(table.words)}</h2>

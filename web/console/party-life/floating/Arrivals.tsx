@@ -9,6 +9,7 @@ import { takeIn } from '#contract/party-life/floating'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
+import { usePrintArea } from '../../../shared/print.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
 import { useAction } from '../../../shared/query.ts'
 import { DayField } from '../../ui/field/DayField.tsx'
@@ -121,12 +122,13 @@ function ArrivalForm({ organisation, onTaken }: { organisation: Organisation; on
 /** Renders a poster for the service centre. A member scans its QR code to report in at this organisation. */
 function Poster({ organisation }: { organisation: Organisation }) {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const link = new URL(`/floating/arrive/${organisation.id}`, platformOrigin()).href
   return (
     <section className="card" aria-labelledby="poster">
       <h3 id="poster">{t('console.floating.arrive.poster')}</h3>
       <p className="quiet">{t('console.floating.arrive.posterNote')}</p>
-      <div className="card poster">
+      <div ref={areaRef} className="card poster">
         <b>{t('console.floating.arrive.posterTitle')}</b>
         <span>{organisation.name}</span>
         <QrCodeImage text={link} label={t('console.floating.arrive.posterCode', { name: organisation.shortName })} />
@@ -134,7 +136,7 @@ function Poster({ organisation }: { organisation: Organisation }) {
         <small>{link}</small>
       </div>
       <div className="buttons">
-        <Button icon={<PrinterOutlined aria-hidden />} onClick={() => print()}>
+        <Button icon={<PrinterOutlined aria-hidden />} onClick={printArea}>
           {t('console.floating.arrive.print')}
         </Button>
       </div>

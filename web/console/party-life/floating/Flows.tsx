@@ -6,6 +6,7 @@ import { Link } from 'wouter'
 import { listFlows } from '#contract/party-life/floating'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { printView } from '../../../shared/print.ts'
 import { isInProvince, type Region, useRegion } from '../../../shared/installation.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty, Loading } from '../../../shared/states.tsx'
@@ -36,7 +37,7 @@ export function Flows({ organisation }: { organisation: Organisation }) {
         />
         <p className="quiet">{t('console.floating.flows.note')}</p>
         <span className="toolbar-end">
-          <Button icon={<PrinterOutlined aria-hidden />} aria-label={t('console.print')} onClick={() => print()} />
+          <Button icon={<PrinterOutlined aria-hidden />} aria-label={t('console.print')} onClick={printView} />
         </span>
       </div>
       <QueryBoundary request={request}>

@@ -10,6 +10,7 @@ import { getRegistration } from '#contract/party-life/floating'
 import { type Credit as CreditShape, getLedger, putOpinion, type YearLedger } from '#contract/party-life/participations'
 import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { printView } from '../../../shared/print.ts'
 import { periodNameWithYear } from '../../../shared/period.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
@@ -62,7 +63,7 @@ export function Ledger({ organisation, registrationId }: { organisation: Organis
           onChoose={(each) => address.set({ year: each })}
         />
         <span className="toolbar-end">
-          <Button icon={<PrinterOutlined aria-hidden />} onClick={() => print()}>
+          <Button icon={<PrinterOutlined aria-hidden />} onClick={printView}>
             {t('console.print')}
           </Button>
         </span>

@@ -6,6 +6,7 @@ import { gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import { formatSeriesDay } from '#rules'
 import { formatTime } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { printView } from '../../../shared/print.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import {
   arrangeQuarter,
@@ -45,9 +46,10 @@ export function BranchYear({ organisationId }: { organisationId: string }) {
         </h2>
         <Button icon={<RightOutlined aria-hidden />} aria-label={t('console.year.after')} onClick={() => shiftYear(1)} />
         <span className="toolbar-end">
-          <Button icon={<PrinterOutlined aria-hidden />} aria-label={t('console.print')} onClick={() => print()} />
+          <Button icon={<PrinterOutlined aria-hidden />} aria-label={t('console.print')} onClick={printView} />
         </span>
       </div>
+      <h2 className="on-paper">{t('console.year.of', { year })}</h2>
       {request.data !== undefined ? (
         <Calendar of={request.data} />
       ) : request.error ? (

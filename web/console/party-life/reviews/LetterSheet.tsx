@@ -5,6 +5,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { amendedFields, grades, openPapers } from '#contract/party-life/reviews'
 import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { printView } from '../../../shared/print.ts'
 import { useAction } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 
@@ -29,7 +30,7 @@ export function LetterSheet({ organisationId, year, memberId, onBack }: LetterSh
       <div className="toolbar">
         <Button onClick={onBack}>{t('console.reviews.back')}</Button>
         {letter !== null && (
-          <Button type="primary" onClick={() => print()}>
+          <Button type="primary" onClick={printView}>
             {t('console.print')}
           </Button>
         )}

@@ -2,6 +2,7 @@
 import { Button } from 'antd'
 import { getReview, listReviews, putReview } from '#contract/party-life/reviews'
 import { useT } from '../../../shared/i18n.ts'
+import { printView } from '../../../shared/print.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
@@ -52,7 +53,7 @@ export function ReviewsPage({ organisation }: { organisation: Organisation }) {
       <div className="page stack">
         <div className="toolbar">
           <Button onClick={() => address.set({ list: undefined })}>{t('console.reviews.back')}</Button>
-          <Button type="primary" onClick={() => print()}>
+          <Button type="primary" onClick={printView}>
             {t('console.print')}
           </Button>
         </div>

@@ -8,6 +8,7 @@ import { listLedgers } from '#contract/party-life/study'
 import type { ReturnsOf } from '#contract/operation'
 import { useToday } from '../../ui/field/today.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { printView } from '../../../shared/print.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
@@ -49,11 +50,12 @@ export function BranchLedger({ organisation }: { organisation: Organisation }) {
             columns={columns}
             idOf={(row) => row.memberId}
           />
-          <Button icon={<PrinterOutlined aria-hidden />} onClick={() => window.print()}>
+          <Button icon={<PrinterOutlined aria-hidden />} onClick={printView}>
             {t('console.print')}
           </Button>
         </span>
       </div>
+      <h2 className="on-paper">{`${t('console.papers.yearOf', { year })} ${t('console.study.ledger')}`}</h2>
       <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (

@@ -7,6 +7,7 @@ import { call, Problem } from '../../../shared/client.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { usePrintArea } from '../../../shared/print.ts'
 import { splitIntoFrames, shortPackageId } from '../../../shared/package/frames.ts'
 import { packageIdOf } from '../../../shared/package/encryption.ts'
 import { Empty } from '../../../shared/states.tsx'
@@ -114,13 +115,14 @@ function Results({ uploads }: { uploads: readonly PackageUpload[] }) {
 
 function Receipts({ receipts }: { receipts: readonly ReturnsOf<typeof putPackage>[] }) {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const codes = receipts.flatMap(({ packageId, receipt }) =>
     splitIntoFrames('RECEIPT', packageId, receipt).map((text, at, all) => ({ packageId, text, number: at + 1, total: all.length })),
   )
   return (
     <section>
       <p className="note">{t('console.carry.receiptNote')}</p>
-      <div className="carry-codes">
+      <div ref={areaRef} className="carry-codes">
         {codes.map(({ packageId, text, number, total }) => {
           const label = t('console.carry.receipt', { name: shortPackageId(packageId), number, total })
           return (
@@ -131,7 +133,7 @@ function Receipts({ receipts }: { receipts: readonly ReturnsOf<typeof putPackage
           )
         })}
       </div>
-      <Button onClick={() => window.print()}>{t('console.carry.print')}</Button>
+      <Button onClick={printArea}>{t('console.carry.print')}</Button>
     </section>
   )
 }

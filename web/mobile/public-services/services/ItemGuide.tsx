@@ -9,6 +9,7 @@ import { getItem } from '#contract/public-services/services'
 import { formatLegalBasis } from '#procedures/services'
 import { formatDate } from '../../../shared/dates.ts'
 import { dynamicKey, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { usePrintArea } from '../../../shared/print.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { getAreaPrefix } from '../../party-life/floating/areaCodes.ts'
@@ -41,6 +42,7 @@ export function ItemGuide({ code }: { code: string }) {
 
 function ItemGuideContent({ item }: { item: Item }) {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const localize = useLocalize()
   const language = useLanguage()
   const [searchParams, setSearchParams] = useSearchParams()
@@ -85,7 +87,7 @@ function ItemGuideContent({ item }: { item: Item }) {
   )
   return (
     <Page title={localize(item.name)} back="/services" foot={isOffered ? begin : undefined}>
-      <div className="guide stack">
+      <div ref={areaRef} className="guide stack" data-title={localize(item.name)}>
         {warning !== undefined && <p className="card wait-edge">{warning}</p>}
         {terms?.notice !== undefined && <p className="note">{terms.notice}</p>}
         <p className="lead">{localize(item.about)}</p>
@@ -158,7 +160,7 @@ function ItemGuideContent({ item }: { item: Item }) {
         <p className="note guide-paper">{t('items.printed', { day: formatDate(today(), language), address: location.href })}</p>
         <div className="guide-acts">
           <ReadAloud text={aloud.filter(Boolean).join('\n')} />
-          <ShareActions title={localize(item.name)} />
+          <ShareActions title={localize(item.name)} onPrint={printArea} />
         </div>
       </div>
     </Page>
@@ -198,7 +200,7 @@ function ExplainedList({ title, points }: { title: string; points: readonly (rea
 }
 
 /** Print and share buttons. Without a share API it copies the URL, and if that fails it displays the URL. */
-function ShareActions({ title }: { title: string }) {
+function ShareActions({ title, onPrint }: { title: string; onPrint: () => void }) {
   const t = useT()
   const [message, setMessage] = useState('')
   async function send() {
@@ -214,7 +216,7 @@ function ShareActions({ title }: { title: string }) {
   return (
     <>
       <div className="pair">
-        <button type="button" className="button outline" onClick={() => window.print()}>
+        <button type="button" className="button outline" onClick={onPrint}>
           {t('items.print')}
         </button>
         <button type="button" className="button outline" onClick={() => void send()}>

@@ -41,6 +41,10 @@ function TourCard({ start, onEnd }: { start: Position; onEnd: () => void }): Rea
   const { step, number, total, person, nextPerson, status, target, dialog, error, isSignedOut, mustReturn, next, reopen, restart } =
     useTour(start)
   const nextButton = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    document.documentElement.toggleAttribute('data-touring', true)
+    return () => document.documentElement.removeAttribute('data-touring')
+  }, [])
   // Enter then leads through the whole tour.
   useEffect(() => {
     if (target) nextButton.current?.focus({ preventScroll: true })

@@ -74,7 +74,9 @@ export function NameList({ names }: { names: readonly string[] }) {
   if (names.length <= maxInlineNames) return all
   return (
     <details className="all-names">
-      <summary>{summarize(names)}</summary>
+      <summary data-names={all}>
+        <span>{summarize(names)}</span>
+      </summary>
       {all}
     </details>
   )

@@ -6,6 +6,7 @@ import { type getTotals, replyStates } from '#contract/administration/forms'
 import type { ReturnsOf } from '#contract/operation'
 import { Chart } from '../../../../shared/data/analytics/Chart.tsx'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { printView } from '../../../../shared/print.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import { DataTable } from '../../../ui/list/DataTable.tsx'
 
@@ -55,7 +56,7 @@ export function Totals({
               <Statistic key={state} title={t(replyStates.words[state])} value={count} />
             ))}
           <div className="buttons toolbar-end">
-            <Button onClick={() => window.print()}>{t('formDesigner.printTotals')}</Button>
+            <Button onClick={printView}>{t('formDesigner.printTotals')}</Button>
           </div>
         </div>
         {units && units.expected > 0 && (

@@ -3,7 +3,7 @@
  * code.
  */
 import { Button } from 'antd'
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import { getCase, numberInParts } from '#contract/core/cases'
 import { getTerms } from '#contract/public-services/standards'
 import type { Answers } from '#procedures'
@@ -11,6 +11,7 @@ import { formatStandards, unconfirmedReceiptNotice } from '#procedures/services'
 import { QrCodeImage } from '../../../../shared/QrCodeImage.tsx'
 import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { usePrintArea } from '../../../../shared/print.ts'
 import { platformOrigin } from '../../../../shared/origin.ts'
 import { useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { useAutoFocus } from '../../../ui/field/keyboard.ts'
@@ -45,6 +46,7 @@ function useReceiptTerms({ code, areaCode, at }: TrackedSlip, isOnline: boolean)
 
 export function Receipt({ desk, kit: { office, places, offered }, taken, onCase }: ReceiptProps) {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const localize = useLocalize()
   const language = useLanguage()
   const { caseId, secret, stands, told } = taken
@@ -59,15 +61,10 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
     spot !== undefined && (taken.ended !== true || stands === 'refused') && isOpen && places.some(({ code }) => code === taken.areaCode)
   const [answers, setAnswers] = useState<Answers>({})
   const ending = useAsyncAction((said: Answers) => desk.end(taken, spot?.step ?? '', said))
-  const print = useAutoFocus<HTMLButtonElement>(mayEnd)
-  // Print only the receipt.
-  useEffect(() => {
-    document.documentElement.dataset['print'] = 'receipt'
-    return () => void delete document.documentElement.dataset['print']
-  }, [])
+  const printButton = useAutoFocus<HTMLButtonElement>(mayEnd)
   return (
     <>
-      <section className="counter-receipt" aria-label={t('console.cases.receipt')}>
+      <section ref={areaRef} className="counter-receipt" aria-label={t('console.cases.receipt')}>
         <header>
           <p>{office.name}</p>
           <h2>{t('console.cases.receipt')}</h2>
@@ -117,7 +114,7 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
           <p className="late">{t('console.cases.alike', { numbers: caseDetail.alike.map(numberInParts).join('、') })}</p>
         )}
         <div className="buttons">
-          <Button ref={mayEnd ? undefined : print} type={mayEnd ? 'default' : 'primary'} onClick={() => window.print()}>
+          <Button ref={mayEnd ? undefined : printButton} type={mayEnd ? 'default' : 'primary'} onClick={printArea}>
             {t('console.cases.print')} <kbd aria-hidden>{mayEnd ? 'Ctrl P' : 'Enter'}</kbd>
           </Button>
           {caseDetail !== undefined && <Button onClick={() => onCase(caseDetail.id)}>{t('counter.toCase')}</Button>}

@@ -9,6 +9,7 @@ import type { z } from 'zod'
 import { auditFaults, type AuditReport, type AuditWitness, getWitness, verifyAudit } from '#contract/portal/audit'
 import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { printView } from '../../../../shared/print.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import { FormError } from '../../../ui/field/FormError.tsx'
@@ -154,7 +155,7 @@ function PrintableCheckpoint({ end }: { end: NonNullable<Witness['end']> }) {
         ]}
       />
       <div className="buttons">
-        <Button icon={<PrinterOutlined aria-hidden />} onClick={() => print()}>
+        <Button icon={<PrinterOutlined aria-hidden />} onClick={printView}>
           {t('console.print')}
         </Button>
       </div>

@@ -94,9 +94,11 @@ export function GatheringActions({ gathering, my }: GatheringActionsProps) {
   return (
     <>
       <ErrorMessage problem={steps.problem ?? answering.problem} />
-      <div className="acts">
-        {actions.map((action) => action !== false && <ActionButton key={action.words} act={action} busy={busy} onOpen={setOpen} />)}
-      </div>
+      {actions.some(Boolean) && (
+        <div className="acts">
+          {actions.map((action) => action !== false && <ActionButton key={action.words} act={action} busy={busy} onOpen={setOpen} />)}
+        </div>
+      )}
       {steps.later && <p className="quiet">{steps.later}</p>}
       {can('takeBack') && (
         <button type="button" className="text" disabled={busy} onClick={ignoreRejection(steps.takeBack)}>

@@ -1,22 +1,20 @@
 /** Shows new recovery codes, which the server cannot show again. */
-import { type ReactElement, useEffect } from 'react'
+import type { ReactElement } from 'react'
 import { saveToDownloads } from '../../../download.ts'
 import { useT } from '../../../i18n.ts'
+import { usePrintArea } from '../../../print.ts'
 import { findHostApp } from '../../../inAppBrowser.ts'
 import { useSession } from '../../../sessionContext.ts'
 
 export function RecoveryCodes({ codes, onSaved }: { codes: readonly string[]; onSaved: () => void }): ReactElement {
   const t = useT()
+  const [areaRef, printArea] = usePrintArea()
   const title = t('staffSignIn.codes.owner', { name: useSession().me.name })
-  useEffect(() => {
-    document.documentElement.classList.add('prints-recovery-codes')
-    return () => document.documentElement.classList.remove('prints-recovery-codes')
-  }, [])
   const download = (): void => saveToDownloads(new File([[title, ...codes].join('\r\n')], `${title}.txt`, { type: 'text/plain' }))
   return (
     <>
       <p>{t('staffSignIn.codes.hint')}</p>
-      <div className="inset recovery-codes">
+      <div ref={areaRef} className="inset recovery-codes">
         <small>{title}</small>
         <ul>
           {codes.map((code) => (
@@ -32,7 +30,7 @@ export function RecoveryCodes({ codes, onSaved }: { codes: readonly string[]; on
           <button type="button" className="button outline" onClick={download}>
             {t('staffSignIn.codes.download')}
           </button>
-          <button type="button" className="button outline" onClick={() => window.print()}>
+          <button type="button" className="button outline" onClick={printArea}>
             {t('staffSignIn.codes.print')}
           </button>
         </div>
