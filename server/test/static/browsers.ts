@@ -2,39 +2,23 @@
  * Static check in `npm run check`: pages use only APIs that the oldest supported browsers have (web/browsers.ts). MDN's data gives the
  * first version with each API, and TypeScript tells whether an identifier refers to it. An API is also allowed if the page has a polyfill,
  * or if the file detects the feature (`'share' in navigator`, `navigator.vibrate?.()`). Packages are not checked; end-to-end tests in an
- * old browser cover them.
+ * old browser cover them. cssSupport.ts checks the style sheets.
  */
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import data from '@mdn/browser-compat-data' with { type: 'json' }
 import type { Identifier } from '@mdn/browser-compat-data/types'
 import { parseSync, Visitor } from 'oxc-parser'
 import { API } from 'typescript/sync'
-import { minBrowserVersions, minBrowserNames } from '../../../web/browsers.ts'
+import { minBrowserNames } from '../../../web/browsers.ts'
+import { findUnsupportedCss } from './cssSupport.ts'
 import { importsOf } from './importGraph.ts'
+import { formatSupportGaps } from './supportGaps.ts'
 
 const projectRoot = fileURLToPath(new URL('../../..', import.meta.url))
-const apps = ['mobile', 'console', 'screen', 'verify', 'tv', 'exhibition', 'portal']
+const apps = ['mobile', 'console', 'screen', 'verify', 'tv', 'exhibition', 'portal', 'intranet']
 const entryPoints = [...apps.map((app) => `web/${app}/main.tsx`), 'web/mobile/sw.ts', 'web/shared/sw.ts']
-const browsers = [
-  ['chrome', minBrowserVersions.chrome],
-  ['safari_ios', minBrowserVersions.safari],
-] as const
-
-/** Names each browser whose oldest supported version lacks the API, with the first version that has it. Empty if none lacks it. */
-function formatSupportGaps({ __compat: compat }: Identifier): string {
-  return browsers
-    .map(([browser, floor]) => {
-      const plain = [compat?.support[browser] ?? []].flat().filter((each) => !each.flags && !each.prefix && !each.alternative_name)
-      const first = Math.min(
-        ...plain.map(({ version_added: added }) => (added === false ? Infinity : Number.parseFloat(added.replace('≤', '')))),
-      )
-      return first > floor ? `${browser} ${first}` : ''
-    })
-    .filter((gap) => gap !== '')
-    .join(', ')
-}
 
 /** The support gaps of each API, such as `Array.toSorted` or `structuredClone`. */
 const supportGaps = new Map<string, string>()
@@ -46,6 +30,16 @@ for (const [owner, members] of Object.entries({ ...data.api, ...builtins, ...int
     if (name !== '__compat') supportGaps.set(`${owner}.${name.replace(/_static$/, '')}`, formatSupportGaps(member as Identifier))
   }
 }
+const harmlessApis = [
+  // Hints, which a browser without them ignores.
+  'CanvasRenderingContext2D.imageSmoothingQuality',
+  'MediaStreamTrack.contentHint',
+  // Every caller falls back to a download or to copying the address.
+  'Navigator.share',
+  // MDN dates the new name of this interface, not its properties.
+  'CSSStyleProperties.fontFamily',
+]
+for (const part of harmlessApis) supportGaps.set(part, '')
 const nameOf = (part: string) => part.slice(part.indexOf('.') + 1)
 const candidateNames = new Set([...supportGaps].flatMap(([part, where]) => (where === '' ? [] : nameOf(part))))
 
@@ -111,6 +105,9 @@ for (const start of entryPoints) {
   }
 }
 typescript.close()
+for (const file of globSync('web/**/*.css', { cwd: projectRoot, exclude: ['**/dist'] }))
+  for (const { part, line, where } of findUnsupportedCss(readFileSync(join(projectRoot, file), 'utf8')))
+    violations.add(`${file}:${line} ${part} (${where})`)
 for (const file of ['README.md', 'README.zh-CN.md']) {
   const text = readFileSync(join(projectRoot, file), 'utf8')
   for (const name of minBrowserNames) if (!text.includes(name)) violations.add(`${file} does not name ${name}`)
@@ -118,7 +115,8 @@ for (const file of ['README.md', 'README.zh-CN.md']) {
 if (violations.size > 0) {
   console.log([...violations].sort().join('\n'))
   console.log(
-    'The oldest browsers (web/browsers.ts) lack these APIs. Avoid them, use feature detection, or add them to web/shared/polyfills.ts.',
+    'The oldest browsers (web/browsers.ts) lack these features. Avoid them. For an API, use feature detection or web/shared/polyfills.ts. ' +
+      'For CSS, declare a fallback first, use @supports, or list the feature as harmless in server/test/static/cssSupport.ts.',
   )
   process.exitCode = 1
 }
