@@ -100,6 +100,8 @@ export interface Operation<
   root?: true
   /** A POST that changes no record, such as a search or a preview. Like a GET, it reads from one snapshot. */
   onlyReads?: true
+  /** The server may work for more than 30 seconds before it answers, so pages wait longer. */
+  slow?: true
   /** Clients may queue the call offline and send it later as an offline command (contract/portal/sync.ts). */
   offline?: true
   /** Clients call it without cookie, device id or post, so that no intermediary can identify the caller. */

@@ -6,3 +6,6 @@ export const minBrowserVersions = { chrome: 90, safari: 16.4 } as const
 
 /** Display names of the minimum browser versions. */
 export const minBrowserNames: readonly string[] = [`Chrome ${minBrowserVersions.chrome}`, `Safari ${minBrowserVersions.safari}`]
+
+/** The same versions as Vite names them. */
+export const buildTargets: string[] = Object.entries(minBrowserVersions).map(([name, version]) => `${name}${version}`)

@@ -5,7 +5,8 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { defineConfig, parseSync, type Plugin, type ResolveModulePreloadDependenciesFn, type Rolldown } from 'vite'
-import { minBrowserVersions, minBrowserNames } from './browsers.ts'
+import { buildTargets, minBrowserNames } from './browsers.ts'
+import { serviceWorkers } from './serviceWorkers.ts'
 import { tokensCss } from './shared/tokens.ts'
 
 const resolvePath = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -35,7 +36,7 @@ const styleNonce: Plugin = {
 }
 
 /** The operation properties that a page needs to make a call. The rest, especially the schemas, is used only by the server. */
-const clientProperties = new Set(['id', 'method', 'path', 'offline', 'stream', 'root', 'nameless'])
+const clientProperties = new Set(['id', 'method', 'path', 'offline', 'stream', 'root', 'nameless', 'onlyReads', 'slow'])
 const schemaProperties = new Set(['params', 'query', 'body', 'returns'])
 
 /**
@@ -109,60 +110,6 @@ const loadingPlaceholder: Plugin = {
     ),
 }
 
-/** The service workers: output file, cached page, the page's URL, and other cached files besides scripts and styles. */
-const workers = [
-  { file: 'sw.js', page: 'mobile', address: '/', icons: ['icon.svg', 'icon-192.png', 'yigongli.webmanifest'] },
-  { file: 'verify-sw.js', page: 'verify', address: '/verify', icons: ['icon.svg'] },
-  { file: 'console-sw.js', page: 'console', address: '/console', icons: ['icon.svg'] },
-  { file: 'tv-sw.js', page: 'tv', address: '/tv', icons: ['icon.svg'] },
-  { file: 'exhibition-sw.js', page: 'exhibition', address: '/exhibition', icons: ['icon.svg'] },
-] as const
-
-/** Large libraries for streaming, editing and uploading, none of which works without a network. */
-const onlineOnlyLibraries = /[\\/]node_modules[\\/](hls\.js|@tiptap|prosemirror-[\w-]+|tus-js-client)[\\/]/
-
-/** A real installation never downloads the demo's tours. */
-const tourCode = /[\\/]demo[\\/]tours[\\/]/
-
-/** Injects each service worker's precache list: its page and every script and style that the page can use offline. */
-const precacheList: Plugin = {
-  name: 'shell',
-  // Run last, because other plugins still remove CSS-only chunks.
-  enforce: 'post',
-  generateBundle(_options, bundle) {
-    const chunks = Object.values(bundle).filter((part) => part.type === 'chunk')
-    const byName = new Map(chunks.map((chunk) => [chunk.fileName, chunk]))
-    const needsNetwork = (fileName: string): boolean => {
-      const imported = new Set([fileName])
-      for (const each of imported) for (const next of byName.get(each)?.imports ?? []) imported.add(next)
-      return [...imported].some((each) => byName.get(each)?.moduleIds.some((id) => onlineOnlyLibraries.test(id) || tourCode.test(id)))
-    }
-    // The workers of the console, the terminal and the kiosk use the same code as the verification page's.
-    const sharedWorkerCode = chunks.find(({ fileName }) => fileName === 'verify-sw.js')?.code ?? ''
-    for (const { file, page, address, icons } of workers) {
-      const worker = chunks.find(({ fileName }) => fileName === file)
-      const start = chunks.find(({ isEntry, name }) => isEntry && name === page)
-      if (start === undefined) continue
-      const reached = new Set<string>()
-      const visit = (fileName: string) => {
-        const chunk = byName.get(fileName)
-        if (chunk === undefined || reached.has(fileName)) return
-        reached.add(fileName)
-        for (const style of chunk.viteMetadata?.importedCss ?? []) reached.add(style)
-        // The terminal and the kiosk also show their illustrations without a network.
-        if (page === 'tv' || page === 'exhibition') for (const asset of chunk.viteMetadata?.importedAssets ?? []) reached.add(asset)
-        for (const next of chunk.imports) visit(next)
-        for (const next of chunk.dynamicImports) if (!reached.has(next) && !needsNetwork(next)) visit(next)
-      }
-      visit(start.fileName)
-      const addresses = [address, ...[...icons, ...[...reached].sort()].map((path) => `/${path}`)]
-      const source = `const SHELL=${JSON.stringify(addresses)};${worker?.code ?? sharedWorkerCode}`
-      if (worker === undefined) this.emitFile({ type: 'asset', fileName: file, source })
-      else worker.code = source
-    }
-  },
-}
-
 /** Each chunk's direct imports, by file name. */
 const importsOf = new Map<string, readonly string[]>()
 
@@ -214,7 +161,7 @@ const consoleStart: Rolldown.CodeSplittingGroup = {
   name(id, context) {
     const importers = new Set([id])
     for (const importer of importers) {
-      if (/[\\/]web[\\/](mobile|screen|verify|tv|exhibition|portal)[\\/]|[\\/]sw\.ts$/.test(importer)) return null
+      if (/[\\/]web[\\/](mobile|screen|verify|tv|exhibition|portal)[\\/]/.test(importer)) return null
       const module = context.getModuleInfo(importer)
       for (const next of [...(module?.importers ?? []), ...(module?.dynamicImporters ?? [])]) importers.add(next)
     }
@@ -229,9 +176,6 @@ const demoSignIn: Rolldown.CodeSplittingGroup = {
   test: /[\\/]shared[\\/]demo[\\/](DemoSignIn|OldDemoNotice|TourCards|signIn|tourStarts|translations|i18n[\\/]demo)\./,
 }
 
-/** Entries with fixed file names, because a browser fetches its service worker by name. */
-const workerNames: Record<string, string> = { sw: 'sw.js', verifySw: 'verify-sw.js' }
-
 /** The intranet has a separate build, so that the extranet bundle contains none of its pages. */
 const isIntranet = process.env['ZONE'] === 'intranet'
 
@@ -239,11 +183,11 @@ export default defineConfig({
   root: resolvePath('.'),
   base: '/',
   publicDir: resolvePath('public'),
-  plugins: [react(), tokens, styleNonce, loadingPlaceholder, stripContract, recordImports, precacheList],
+  plugins: [react(), tokens, styleNonce, loadingPlaceholder, stripContract, recordImports, serviceWorkers],
   build: {
     outDir: resolvePath(isIntranet ? 'intranet/dist' : 'dist'),
     emptyOutDir: true,
-    target: Object.entries(minBrowserVersions).map(([name, version]) => `${name}${version}`),
+    target: buildTargets,
     manifest: 'manifest.json',
     // The bundled libraries, for deploy/sbom.ts.
     license: { fileName: '.vite/license.json' },
@@ -261,11 +205,9 @@ export default defineConfig({
             tv: resolvePath('tv/index.html'),
             exhibition: resolvePath('exhibition/index.html'),
             portal: resolvePath('portal/index.html'),
-            sw: resolvePath('mobile/sw.ts'),
-            verifySw: resolvePath('shared/sw.ts'),
           },
       output: {
-        entryFileNames: ({ name }) => workerNames[name] ?? 'assets/[name]-[hash].js',
+        entryFileNames: 'assets/[name]-[hash].js',
         // The phone's entry lists hundreds of file names, and hexadecimal hashes compress better.
         hashCharacters: 'hex',
         // Bundle the small contract files together, which saves a phone 17 requests. Parts that 首页 does not need load with their own

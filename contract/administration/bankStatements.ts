@@ -52,6 +52,7 @@ export const matchStatement = operation({
   method: 'POST',
   path: `${ledgerPath}/statement`,
   summary: { zh: '读取银行流水并匹配党员（不入账）', en: 'Read a bank statement and match it to members, without booking' },
+  slow: true,
   access: ledgerAccess,
   params: idParams('organisationId'),
   bodyType: 'bytes',

@@ -97,6 +97,7 @@ export const testProvider = operation({
   method: 'POST',
   path: `${settingsPath}/test`,
   summary: { zh: '测试连接，并向本人发送测试消息', en: 'Test the connection and send myself a message' },
+  slow: true,
   access: topAdministrators,
   params,
   returns: TestResult,

@@ -99,6 +99,7 @@ export const previewKnowledgeFile = operation({
   method: 'POST',
   path: '/knowledge/previews',
   summary: { zh: '读取 Word、PDF 或文本文件并分条预览', en: 'Split a Word, PDF or text file into articles, without saving it' },
+  slow: true,
   access: keepers,
   body: z.unknown(),
   bodyType: 'bytes',

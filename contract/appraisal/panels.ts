@@ -382,6 +382,9 @@ export const listMyAssessing = operation({
   method: 'GET',
   path: '/me/assessing',
   summary: { zh: '查询本人的考核安排', en: "List my assessment invitations and my unit's appointments" },
+  slow: true,
+  slow: true,
+  slow: true,
   access: selfAccess,
   returns: z.object({ invitations: z.array(Invitation), appointments: z.array(UnitAppointment) }),
 })

@@ -125,6 +125,7 @@ export const makePackage = operation({
   method: 'PUT',
   path: '/exchange/packages/:packageId',
   summary: { zh: '将待交换内容生成交换包', en: 'Create a package from the pending items' },
+  slow: true,
   access: carrierAccess,
   params,
   body: z.strictObject({}),
@@ -167,6 +168,7 @@ export const unpackPackage = operation({
   method: 'POST',
   path: '/exchange/packages/:packageId/unpacking',
   summary: { zh: '退回未批准的交换包及其后续包', en: 'Reject an unapproved package and all later ones' },
+  slow: true,
   access: approverAccess,
   params,
   /** Items in `keptBack` are withheld until they are sent again or requeued. The other items return to the queue. */
@@ -212,6 +214,7 @@ export const importFile = operation({
   method: 'POST',
   path: '/exchange/arrivals',
   summary: { zh: '导入交换包或回执并返回校验结果', en: 'Import a package or receipt and report any problems' },
+  slow: true,
   access: carrierAccess,
   bodyType: 'bytes',
   bodyLimit: mostBytes,

@@ -58,6 +58,7 @@ export const answerQuestion = operation({
   onlyReads: true,
   path: '/analytics/answers',
   summary: { zh: '按指标、维度和条件查询数据', en: 'Answer a question in the caller’s scope' },
+  slow: true,
   access: analystAccess,
   /** `isPublic` hides small figures whatever the caller may read, for a screen that others see. */
   body: z.strictObject({ question: Question, isPublic: z.boolean().default(false) }),

@@ -296,6 +296,7 @@ export const getOwnReply = operation({
   method: 'GET',
   path: replyPath,
   summary: { zh: '查询本单位的填报任务', en: 'Get a request to a unit, with its reply' },
+  slow: true,
   access: acting,
   params: replyParams,
   returns: z.object({ request: FigureRequest, values: z.array(z.number()).nullable(), version: Version }),

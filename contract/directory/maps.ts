@@ -66,6 +66,7 @@ export const putBase = operation({
     zh: '载入本地官方边界或天地图并登记审图号',
     en: 'Load official boundaries or Tianditu for this area, with the approval number',
   },
+  slow: true,
   access: agencyHeadAccess,
   bodyLimit: 2 * mostFileBytes,
   params: idParams('agencyId'),

@@ -112,6 +112,7 @@ export const uploadForms = operation({
     zh: '批量上传 .lrmx 任免审批表（压缩包），生成导入预览',
     en: 'Upload a zip of .lrmx forms, or one form, and start the preview of an import',
   },
+  slow: true,
   access: keeping,
   params: idParams('organisationId', 'importId'),
   query: z.strictObject({ name: line(200) }),

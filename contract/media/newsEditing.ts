@@ -214,6 +214,7 @@ export const convertWordFile = operation({
   method: 'POST',
   path: `${newsPath}/word-conversions`,
   summary: { zh: '将 .doc 或 .wps 文件转换为 .docx', en: 'Convert a .doc or .wps file to .docx' },
+  slow: true,
   access: editing,
   params: idParams('organisationId'),
   bodyType: 'bytes',

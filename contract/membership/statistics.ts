@@ -90,6 +90,7 @@ export const lockStatistics = operation({
     zh: '锁定本级及下级年度党内统计（不可撤销）',
     en: "Lock a year's statistics for an organisation and its subordinates (irreversible)",
   },
+  slow: true,
   access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: committees },
   params: yearParams,
   body: z.strictObject({}),

@@ -126,6 +126,7 @@ export const putCourseDocument = operation({
     zh: '上传 PDF、Word 文档或幻灯片并转为可在手机阅读的页面',
     en: 'Upload a PDF, a Word file or slides, and convert them to pages for phones',
   },
+  slow: true,
   access: authoring,
   params: idParams('organisationId', 'fileId'),
   query: z.strictObject({ name: line(120) }),

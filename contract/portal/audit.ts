@@ -233,6 +233,7 @@ export const verifyAudit = operation({
   method: 'POST',
   path: '/audit/verifications',
   summary: { zh: '核对全部审计记录', en: 'Verify the whole audit log' },
+  slow: true,
   access: { may: 'read:audit', within: 'post', expect: auditors },
   returns: z.object({ begun: z.literal(true) }),
   fails: ['WITNESS_AWAY'],

@@ -91,6 +91,7 @@ export const putPackage = operation({
   method: 'PUT',
   path: '/packages/:packageId',
   summary: { zh: '送达交接包', en: 'Deliver an offline package' },
+  slow: true,
   access: { self: true },
   params: idParams('packageId'),
   query: StoredAtQuery,

@@ -111,6 +111,7 @@ export const readAmendmentFile = operation({
   path: '/agencies/:agencyId/amendment-files',
   summary: { zh: '读取事项目录工作簿（不保存）', en: 'Read the rows of a catalogue workbook; nothing is stored' },
   replacedBy: 'imports.upload',
+  slow: true,
   access: agencyHeadAccess,
   params: idParams('agencyId'),
   bodyType: 'bytes',

@@ -7,7 +7,7 @@ import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import { request as overHttps } from 'node:https'
 import { text } from 'node:stream/consumers'
 import { pipeline } from 'node:stream'
-import { nodeCookie } from '#contract/node'
+import { apiHeader, nodeCookie } from '#contract/node'
 import { type Operation, placeOf } from '#contract/operation'
 
 /** Cookie, device, post and language of a clerk, as their browser sent them. */
@@ -88,6 +88,7 @@ export class Upstream {
       })
       const { statusCode: status = 500, headers } = incoming
       const result = { status, body: JSON.parse(await text(incoming)) as unknown }
+      if (headers[apiHeader] === undefined) throw new SyntaxError('a gateway has answered')
       if (headers.date !== undefined) this.aheadMs = Date.parse(headers.date) + 1000 - Date.now()
       this.trouble = undefined
       return status >= 500 || status === 429 || status === 408 ? undefined : result

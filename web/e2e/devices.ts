@@ -54,7 +54,7 @@ function refuseRequests(pattern: string): void {
   const send = fetch
   globalThis.fetch = async (input, init) =>
     navigator.onLine && typeof input === 'string' && new RegExp(`^${pattern}`).test(input)
-      ? Response.json({ code: 'BUSY', title: '' }, { status: 503 })
+      ? Response.json({ code: 'BUSY', title: '' }, { status: 503, headers: { 'cross-origin-resource-policy': 'same-origin' } })
       : send(input, init)
 }
 

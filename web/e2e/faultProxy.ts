@@ -14,8 +14,16 @@ export interface FaultProxy {
   cutAnswerTo(beginning: string): void
   /** Drops a connection once, after forwarding this many more bytes to the server. */
   cutUploadAfter(bytes: number): void
+  /** Answers the requests whose first line matches with a gateway's sign-in page and status 200, until `mend` is called. */
+  intercept(pattern: RegExp): void
+  /** How many requests got the gateway's page. */
+  readonly interceptedCount: number
   close(): void
 }
+
+const gatewayPage = '<!doctype html><h1>Sign in to this network</h1>'
+/** It may be cached, as many gateways' pages may. */
+const gatewayResponse = `HTTP/1.1 200 OK\r\ncontent-type: text/html\r\ncache-control: max-age=3600\r\ncontent-length: ${gatewayPage.length}\r\n\r\n${gatewayPage}`
 
 /**
  * Starts the proxy. `break` drops all connections until `mend` is called.
@@ -26,6 +34,8 @@ export async function startFaultProxy(port: number): Promise<FaultProxy> {
   let uploadBytesLeft = Infinity
   let broken = false
   let cutPrefix: string | undefined
+  let intercepted: RegExp | undefined
+  let interceptedCount = 0
   const sockets = new Set<Socket>()
   const breakNow = () => {
     broken = true
@@ -46,6 +56,10 @@ export async function startFaultProxy(port: number): Promise<FaultProxy> {
     }
     let cutting = false
     phone.on('data', (bytes: Buffer) => {
+      if (intercepted?.test(/^[A-Z]+ \S+(?= HTTP)/.exec(bytes.toString('latin1'))?.[0] ?? '') === true) {
+        interceptedCount += 1
+        return void phone.write(gatewayResponse)
+      }
       if (cutPrefix !== undefined && bytes.toString('latin1').startsWith(cutPrefix)) {
         cutting = true
         cutPrefix = undefined
@@ -76,9 +90,14 @@ export async function startFaultProxy(port: number): Promise<FaultProxy> {
     mend: () => {
       bytesLeft = Infinity
       broken = false
+      intercepted = undefined
     },
     cutAnswerTo: (beginning) => void (cutPrefix = beginning),
     cutUploadAfter: (bytes) => void (uploadBytesLeft = bytes),
+    intercept: (pattern) => void (intercepted = pattern),
+    get interceptedCount() {
+      return interceptedCount
+    },
     close: () => {
       breakNow()
       server.close()

@@ -106,7 +106,9 @@ describe('in current Chromium', () => {
   const breakPage = (page: Page, path: string) =>
     path === '/verify'
       ? page.addInitScript('globalThis.setInterval = () => { throw new Error("nobody expected this") }')
-      : page.route('**/api/demo-people', (route) => route.fulfill({ json: { items: [null] } }), { times: 1 })
+      : page.route('**/api/demo-people', async (route) => route.fulfill({ response: await route.fetch(), json: { items: [null] } }), {
+          times: 1,
+        })
 
   test.each([
     ['phone', '/sign-in'],

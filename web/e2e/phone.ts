@@ -153,7 +153,7 @@ export class Phone {
   /** Rewrites the `Date` header of API responses to the scenario time. */
   async #hear(lost = false): Promise<void> {
     let losing = lost
-    await this.#context.route('**/api/**', async (route) => {
+    await this.#context.route(/\/(api\/|health$)/, async (route) => {
       // The event stream for incoming calls never ends and is not used for clock sync.
       if (route.request().resourceType() === 'eventsource') return route.continue()
       try {

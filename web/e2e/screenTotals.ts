@@ -39,7 +39,8 @@ function withTotals(value: unknown, share = 1): unknown {
 /** Reloads the page with the server's figures replaced. */
 export async function showProvinceTotals(page: Page): Promise<void> {
   await page.route(/\/api\/.*\/(overview|governance|board)(\?|$)/, async (route) => {
-    await route.fulfill({ json: withTotals(await (await route.fetch()).json()) })
+    const response = await route.fetch()
+    await route.fulfill({ response, json: withTotals(await response.json()) })
   })
   await page.reload()
   await page

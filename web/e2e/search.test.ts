@@ -102,7 +102,7 @@ test('composed letters are not searched, a choice searches again, and the old ca
   await page.route('**/api/search?*', async (route) => {
     queries.push(new URL(route.request().url()).searchParams.get('q'))
     const hit = { kind: 'figure', id: '1', title: '<b>哪类</b>', text: '', link: '/', isUnverified: true, choices }
-    if (queries.length === 1) await route.fulfill({ json: { items: [hit] } })
+    if (queries.length === 1) await route.fulfill({ response: await route.fetch(), json: { items: [hit] } })
   })
   await page.getByRole('searchbox').click()
   const keyboard = await page.context().newCDPSession(page)

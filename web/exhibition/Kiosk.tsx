@@ -9,6 +9,7 @@ import { useWakeLock } from '../shared/useWakeLock.ts'
 import { loadHall, type StoredHall, updateHall } from './files.ts'
 import { HallView } from './HallView.tsx'
 import { Header } from './Header.tsx'
+import { registerServiceWorker } from '../shared/worker/register.ts'
 
 const idleMilliseconds = 120_000
 const updateMilliseconds = 300_000
@@ -39,7 +40,7 @@ function useStoredHall(hallId: string): { stored: StoredHall | undefined; status
   useEffect(() => {
     // Browsers offer both only over HTTPS: starting without a network, and keeping the files when the disk fills up.
     if (window.isSecureContext) {
-      void navigator.serviceWorker.register('/exhibition-sw.js', { scope: '/exhibition' }).catch(() => {})
+      void registerServiceWorker('/exhibition-sw.js', '/exhibition')
       void navigator.storage.persist()
     }
     return repeat(async () => {

@@ -1,29 +1,30 @@
 /** Background work of the phone app. It loads after the first page, so that no page waits for it. */
-import { lazy, type ReactNode, Suspense } from 'react'
+import { type ReactNode, Suspense } from 'react'
 import { isOffice } from '#contract/roles'
+import { lazyExtra } from '../shared/lazyPage.ts'
 import { useSession } from '../shared/session.tsx'
 
-const Calls = lazy(async () => {
+const Calls = lazyExtra(async () => {
   await firstPageShown()
-  return { default: (await import('./core/rooms/Calls.tsx')).Calls }
+  return (await import('./core/rooms/Calls.tsx')).Calls
 })
-const Prepared = lazy(async () => {
+const Prepared = lazyExtra(async () => {
   await firstPageShown()
-  return { default: (await import('./portal/sync/carry/PackageSync.tsx')).PackageSync }
+  return (await import('./portal/sync/carry/PackageSync.tsx')).PackageSync
 })
-const HandIn = lazy(async () => {
+const HandIn = lazyExtra(async () => {
   await firstPageShown()
-  return { default: (await import('./party-life/reviews/BallotResubmitter.tsx')).BallotResubmitter }
+  return (await import('./party-life/reviews/BallotResubmitter.tsx')).BallotResubmitter
 })
-const OfflineNews = lazy(async () => {
+const OfflineNews = lazyExtra(async () => {
   await firstPageShown()
-  return { default: (await import('./media/news/OfflineNews.tsx')).OfflineNews }
+  return (await import('./media/news/OfflineNews.tsx')).OfflineNews
 })
-const TrustAhead = lazy(async () => {
+const TrustAhead = lazyExtra(async () => {
   await firstPageShown()
   // Not urgent: on a weak network the visible page gets the bandwidth first.
   await new Promise((resolve) => setTimeout(resolve, trustListDelayMilliseconds))
-  return { default: (await import('./party-life/floating/pass/TrustListPrefetch.tsx')).TrustListPrefetch }
+  return (await import('./party-life/floating/pass/TrustListPrefetch.tsx')).TrustListPrefetch
 })
 
 const trustListDelayMilliseconds = 15_000

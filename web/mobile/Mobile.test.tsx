@@ -20,6 +20,7 @@ import { features } from './features.ts'
 import { Mobile } from './Mobile.tsx'
 import { saveLastArea } from './public-services/reports/lastArea.ts'
 import { registerMenus } from './ui/menu.ts'
+import { apiResponse } from '../test/apiResponse.ts'
 
 const [secretary, member] = ['李阿普', '盘文亮']
 
@@ -108,7 +109,7 @@ test.each([
   const demoFetch = fetch
   vi.stubGlobal('fetch', async (url: string, init?: RequestInit) => {
     const response = await demoFetch(url, init)
-    return url === '/api/me' ? Response.json({ ...((await response.json()) as object), withoutSms: true, hasPassword: true }) : response
+    return url === '/api/me' ? apiResponse({ ...((await response.json()) as object), withoutSms: true, hasPassword: true }) : response
   })
   await waitForLoaded()
   await refetch()

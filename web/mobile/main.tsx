@@ -7,6 +7,7 @@ import { startBranding } from '../shared/branding.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import { startOffline } from '../shared/offline/offline.ts'
 import { startWebApp } from '../shared/start.tsx'
+import { registerServiceWorker } from '../shared/worker/register.ts'
 import { Mobile } from './Mobile.tsx'
 import { canQueueOnMobile, hasUserInput } from './portal/sync/kinds.ts'
 import { watchInstallPrompt } from './portal/install/installPrompt.ts'
@@ -37,9 +38,7 @@ void startWebApp({
 })
 
 // Register after the first page has loaded, so that precaching for offline use does not delay it.
-if ('serviceWorker' in navigator) {
-  window.addEventListener('load', () => void navigator.serviceWorker.register('/sw.js').catch(() => {}))
-}
+window.addEventListener('load', () => void registerServiceWorker('/sw.js', '/'))
 
 declare global {
   interface TranslationKeys extends KeysOf<{ shared: typeof zhShared; mobile: typeof zhMobile }> {}

@@ -12,14 +12,15 @@ import en from './portal/identity/i18n/signIn.en.json'
 import zh from './portal/identity/i18n/signIn.zh.json'
 import { setLargeText, useLargeText } from './appearance.ts'
 import { useAction, useOperation } from './query.ts'
+import { lazyExtra } from './lazyPage.ts'
 import './sign-in.css'
 
 addTranslations({ signIn: zh }, { signIn: en })
 
 const Activate = lazy(async () => ({ default: (await import('./Activate.tsx')).Activate }))
-const ExternalSignIn = lazy(async () => ({ default: (await import('./administration/integrations/ExternalSignIn.tsx')).ExternalSignIn }))
+const ExternalSignIn = lazyExtra(async () => (await import('./administration/integrations/ExternalSignIn.tsx')).ExternalSignIn)
 const PhoneKeySignIn = lazy(async () => ({ default: (await import('./portal/identity/phoneKey/PhoneKeySignIn.tsx')).PhoneKeySignIn }))
-const DemoSignIn = lazy(async () => ({ default: (await import('./demo/DemoSignIn.tsx')).DemoSignIn }))
+const DemoSignIn = lazyExtra(async () => (await import('./demo/DemoSignIn.tsx')).DemoSignIn)
 
 interface SignInProps {
   face: 'mobile' | 'console' | 'screen'

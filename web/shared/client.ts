@@ -1,9 +1,10 @@
 /** The typed API client. Turns a contract operation and its input into a request, and returns the response or throws a `Problem`. */
 import type { z } from 'zod'
-import { nodeHeader } from '#contract/node'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { deviceId, loadLocal } from './device.ts'
 import { currentLanguage, translate } from './i18n.ts'
+import { ForeignResponseError, idleTimeouts, isCancelled, sendHttpRequest } from './request.ts'
+import { releaseRequestIds } from './requestId.ts'
 
 /** A page must say which version it replaces, although the API lets a program leave that out. It is undefined for a new record. */
 type WithVersion<Body> = Body extends unknown
@@ -82,24 +83,6 @@ export function registerReauthPrompt(prompt: () => Promise<boolean>): () => void
   }
 }
 
-/** A response's `Date` header, and the device times at which the request was sent (`asked`) and the response arrived (`answered`). */
-export interface ResponseTiming {
-  date: string | null
-  asked: number
-  answered: number
-}
-
-const timingListeners = new Set<(timing: ResponseTiming | undefined) => void>()
-
-/** Calls `listener` after every request with its timing, or with undefined if the server was unreachable. */
-export function onResponseTiming(listener: (timing: ResponseTiming | undefined) => void): void {
-  timingListeners.add(listener)
-}
-
-const emitTiming = (timing: ResponseTiming | undefined) => {
-  for (const listener of timingListeners) listener(timing)
-}
-
 /** Serves requests while the server is unreachable. Apps with offline support register one. */
 export interface OfflineAdapter {
   /** Returns whether the operation is supported offline. */
@@ -110,6 +93,8 @@ export interface OfflineAdapter {
   isAway(): boolean
   /** Returns the cached response, or undefined if there is none. */
   answer(operation: Operation, input: AnyInput): Promise<unknown>
+  /** Returns whether a pending command changes the record that these path parameters name. */
+  isPending(params: Record<string, string>): boolean
   /** Applies pending commands to a server response (optimistic update). */
   ahead(operation: Operation, input: AnyInput, response: unknown): unknown
   /** Returns the number of commands that the server has not acknowledged. */
@@ -156,6 +141,8 @@ interface CallOptions<O> {
   post?: string
   /** Fails with PROOF_NEEDED instead of asking the user, who did not start this request. */
   isBackground?: boolean
+  /** How long the request may make no progress, in milliseconds. Default: by the operation, from `idleTimeouts`. */
+  idleTimeout?: number
   /** Receives the server's response if a cached one was returned first. */
   late?: (response: ReturnsOf<O>) => void
 }
@@ -168,16 +155,18 @@ export async function call<O extends Operation>(
   operation: O,
   input: Input<O>,
   signal?: AbortSignal,
-  { post, late, isBackground }: CallOptions<O> = {},
+  { late, ...options }: CallOptions<O> = {},
 ): Promise<ReturnsOf<O>> {
   if (operation.offline === true && offlineAdapter?.covers(operation) === true && (await offlineAdapter.ready())) {
+    // The outbox keeps the IDs from here on.
+    releaseRequestIds((input as AnyInput).params)
     return (await offlineAdapter.act(operation, input)) as ReturnsOf<O>
   }
   const fetchFromServer = async () => {
-    const result = (await sendRequest(operation, input, (response) => response.json(), signal, post, isBackground)) as ReturnsOf<O>
+    const result = (await sendRequest(operation, input, (response) => response.json(), { ...options, signal })) as ReturnsOf<O>
     return (offlineAdapter === undefined ? result : offlineAdapter.ahead(operation, input, result)) as ReturnsOf<O>
   }
-  if (offlineAdapter?.covers(operation) !== true || operation.method !== 'GET' || post !== undefined) return fetchFromServer()
+  if (offlineAdapter?.covers(operation) !== true || operation.method !== 'GET' || options.post !== undefined) return fetchFromServer()
   return withCacheFallback(offlineAdapter, operation, input, fetchFromServer, late)
 }
 
@@ -185,7 +174,7 @@ export async function call<O extends Operation>(
 const cacheFallbackMilliseconds = 1200
 
 /**
- * Returns the server's response, or the cached one if the server is slow or unavailable.
+ * Returns the server's response, or the cached one if the server is slow or unavailable, or has not received the record yet.
  * @throws Problem
  */
 async function withCacheFallback<O>(
@@ -213,7 +202,9 @@ async function withCacheFallback<O>(
     request.then(late, () => {})
     return stored as O
   } catch (error) {
-    if (!(error instanceof Problem) || (error.code !== 'OFFLINE' && error.status < 500)) throw error
+    if (!(error instanceof Problem)) throw error
+    const isUnsent = error.code === 'NOT_FOUND' && adapter.isPending(input.params ?? {})
+    if (error.code !== 'OFFLINE' && error.status < 500 && !isUnsent) throw error
     const stored = await adapter.answer(operation, input)
     if (stored === undefined) throw error
     return stored as O
@@ -225,10 +216,11 @@ async function withCacheFallback<O>(
  * @throws Problem
  */
 export async function callForFile<O extends Operation>(operation: O, input: Input<O>): Promise<File> {
-  return sendRequest(operation, input, async (response) => {
+  async function read(response: Response): Promise<File> {
     const content = await response.blob()
     return new File([content], parseFileName(response.headers.get('content-disposition')), { type: content.type })
-  })
+  }
+  return sendRequest(operation, input, read, { idleTimeout: idleTimeouts.slow })
 }
 
 /** Parses the file name from a Content-Disposition header (RFC 5987). Returns an empty string if there is none. */
@@ -256,76 +248,81 @@ export function callerHeaders(postId = currentPostId()): Record<string, string> 
   return { 'x-device-id': deviceId(), 'accept-language': currentLanguage(), ...post }
 }
 
+interface SendOptions extends Omit<CallOptions<Operation>, 'late'> {
+  signal?: AbortSignal | undefined
+}
+
 /**
  * Sends one HTTP request.
  * @param read reads the whole body. A body that is cut off counts as OFFLINE.
- * @throws Problem
+ * @throws Problem; the browser's `AbortError` if the caller cancelled the request
  */
 async function sendRequest<O extends Operation, T>(
   operation: O,
   input: Input<O>,
   read: (response: Response) => Promise<T>,
-  signal?: AbortSignal,
-  postId?: string,
-  isBackground = false,
+  options: SendOptions,
 ): Promise<T> {
+  const { signal, post, isBackground, idleTimeout = operation.slow && idleTimeouts.slow } = options
   const { body, purpose, secret, ...where } = input as AnyInput
-  const headers: Record<string, string> = operation.nameless === true ? { 'accept-language': currentLanguage() } : callerHeaders(postId)
+  const headers: Record<string, string> = operation.nameless === true ? { 'accept-language': currentLanguage() } : callerHeaders(post)
   if (purpose !== undefined) headers['x-purpose'] = encodeURIComponent(purpose)
   if (secret !== undefined) headers['x-secret'] = secret
   if (body !== undefined) headers['content-type'] = body instanceof Blob ? 'application/octet-stream' : 'application/json'
-  const asked = Date.now()
-  let timing: ResponseTiming | undefined
-  let result: T | Problem
+  const wasOnline = navigator.onLine
+  let problem: Problem | undefined
+  let status = 0
   try {
-    const response = await fetch(buildApiUrl(operation, where), {
+    const response = await sendHttpRequest(buildApiUrl(operation, where), {
       method: operation.method,
       headers,
       body: body === undefined ? null : body instanceof Blob ? body : JSON.stringify(body),
       signal: signal ?? null,
+      idleTimeout,
       ...(operation.nameless === true && { credentials: 'omit', referrerPolicy: 'no-referrer' }),
     })
-    if (!response.headers.has(nodeHeader)) timing = { date: response.headers.get('date'), asked, answered: Date.now() }
-    result = response.ok ? await read(response) : await parseProblem(response)
+    if (response.ok) {
+      const result = await read(response)
+      releaseRequestIds(where.params)
+      return result
+    }
+    status = response.status
+    problem = parseProblem(status, await response.text())
   } catch (error) {
-    if ((error as Error).name === 'AbortError') throw error
-    emitTiming(undefined)
-    throw new Problem('OFFLINE', 0, translate('shared.notReached'))
+    if (isCancelled(signal)) throw new DOMException('', 'AbortError')
+    if (error instanceof ForeignResponseError) status = 200
   }
-  // A proxy's own error page means that the server behind it did not answer.
-  if (timing !== undefined) emitTiming(result instanceof Problem && result.code === 'OFFLINE' && result.status > 500 ? undefined : timing)
-  if (!(result instanceof Problem)) return result
-  if (result.code === 'NOT_SIGNED_IN') for (const listener of signedOutListeners) listener()
-  if (result.code === 'STAFF_SIGN_IN_NEEDED') for (const listener of staffSignInListeners) listener(operation)
-  if (result.code === 'PROOF_NEEDED' && !isBackground && (await reauthPrompt?.()) === true)
-    return sendRequest(operation, input, read, signal, postId)
-  throw result
+  if (problem === undefined) throw new Problem('OFFLINE', status, describeMissingResponse(operation, status, wasOnline))
+  if (problem.status < 500) releaseRequestIds(where.params)
+  if (problem.code === 'NOT_SIGNED_IN') for (const listener of signedOutListeners) listener()
+  if (problem.code === 'STAFF_SIGN_IN_NEEDED') for (const listener of staffSignInListeners) listener(operation)
+  if (problem.code === 'PROOF_NEEDED' && isBackground !== true && (await reauthPrompt?.()) === true)
+    return sendRequest(operation, input, read, options)
+  throw problem
+}
+
+/**
+ * A write without a response may have taken effect. Only a POST can then be repeated with another effect.
+ * @param status of the response that came instead, or 0
+ */
+function describeMissingResponse({ method, onlyReads }: Operation, status: number, wasOnline: boolean): string {
+  if (status !== 0 && status < 500) return translate('shared.intercepted')
+  if (method === 'GET' || onlyReads === true || !wasOnline) return translate('shared.notReached')
+  return translate(method === 'POST' ? 'shared.unconfirmedAction' : 'shared.unconfirmed')
 }
 
 /**
  * Calls an operation without cookies, device ID or post, so that the server cannot identify the caller.
  * @throws Problem
  */
-export async function callAnonymously<O extends Operation>(operation: O, input: Input<O>): Promise<ReturnsOf<O>> {
-  const { body, ...where } = input as AnyInput
-  const response = await fetch(buildApiUrl(operation, where), {
-    method: operation.method,
-    credentials: 'omit',
-    referrerPolicy: 'no-referrer',
-    headers: { 'accept-language': currentLanguage(), ...(body === undefined ? {} : { 'content-type': 'application/json' }) },
-    body: body === undefined ? null : JSON.stringify(body),
-  }).catch(() => {
-    throw new Problem('OFFLINE', 0, translate('shared.notReached'))
-  })
-  if (!response.ok) throw await parseProblem(response)
-  return (await response.json()) as ReturnsOf<O>
-}
+export const callAnonymously = <O extends Operation>(operation: O, input: Input<O>): Promise<ReturnsOf<O>> =>
+  sendRequest({ ...operation, nameless: true } as O, input, (response) => response.json() as Promise<ReturnsOf<O>>, {})
 
-async function parseProblem(response: Response): Promise<Problem> {
-  try {
-    const result = (await response.json()) as { code: string; title: string; fields?: { path: string; message: string }[] }
-    return new Problem(result.code, response.status, result.title, result.fields ?? [])
-  } catch {
-    return new Problem('OFFLINE', response.status, translate('shared.notReached'))
-  }
+/**
+ * @returns undefined for JSON that is not the platform's
+ * @throws SyntaxError for other text, such as a proxy's error page
+ */
+function parseProblem(status: number, text: string): Problem | undefined {
+  const { code, title, fields } = JSON.parse(text) as { code?: unknown; title?: unknown; fields?: Problem['fields'] }
+  return typeof code === 'string' && typeof title === 'string' ? new Problem(code, status, title, fields) : undefined
 }

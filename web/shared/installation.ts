@@ -6,6 +6,7 @@ import { getRegion } from '#contract/directory/provisions'
 import { setEnteredSchedules } from '#rules'
 import { buildApiUrl } from './client.ts'
 import { saveLocal, loadLocal } from './device.ts'
+import { sendHttpRequest } from './request.ts'
 
 /**
  * Caches the last response of a public operation in localStorage.
@@ -33,7 +34,7 @@ function createCachedResource<O extends Operation>(name: 'region' | 'holidays', 
       saveLocal(name, null)
     }
     // Avoid `call`: it assigns a device ID, which makes the next start look for a session.
-    const response = await fetch(buildApiUrl(operation, {}))
+    const response = await sendHttpRequest(buildApiUrl(operation, {}))
     if (response.ok) set(await response.text())
   }
 

@@ -12,9 +12,10 @@ import { hasSmsCodes, type Me, type Post, type Session, SessionContext, useSessi
 import { SignOutWarning } from './SignOutWarning.tsx'
 import { SignIn } from './SignIn.tsx'
 import { Failed, Loading } from './states.tsx'
+import { lazyExtra } from './lazyPage.ts'
 
 /** Rarely needed, so it loads after the page. */
-const ReauthPrompt = lazy(async () => ({ default: (await import('./ReauthPrompt.tsx')).ReauthPrompt }))
+const ReauthPrompt = lazyExtra(async () => (await import('./ReauthPrompt.tsx')).ReauthPrompt)
 const InitialPasswordPage = lazy(async () => ({ default: (await import('./portal/identity/InitialPasswordPage.tsx')).InitialPasswordPage }))
 const StaffGate = lazy(async () => ({ default: (await import('./portal/identity/staff/StaffGate.tsx')).StaffGate }))
 

@@ -1,6 +1,6 @@
 /** Starts a front-end app: applies the theme, loads translations, and renders the page inside the error boundary and the query client. */
 import { QueryClientProvider } from '@tanstack/react-query'
-import { lazy, StrictMode, Suspense, type ReactNode } from 'react'
+import { StrictMode, Suspense, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 import 'virtual:/tokens.css'
 import './faces.css'
@@ -13,10 +13,11 @@ import { initAppearance, type ThemeChoice } from './appearance.ts'
 import { newQueryClient } from './query.ts'
 import { prefetchCurrentUser } from './session.tsx'
 import { AppErrorBoundary } from './AppErrorBoundary.tsx'
+import { lazyExtra } from './lazyPage.ts'
 
 // The tours are not stored for offline use, and a page must open without them.
-const TourGuide = lazy(async () => ({ default: (await import('./demo/tours/TourGuide.tsx').catch(() => {}))?.TourGuide ?? (() => null) }))
-const DemoProgress = lazy(async () => ({ default: (await import('./demo/DemoProgress.tsx')).DemoProgress }))
+const TourGuide = lazyExtra(async () => (await import('./demo/tours/TourGuide.tsx')).TourGuide)
+const DemoProgress = lazyExtra(async () => (await import('./demo/DemoProgress.tsx')).DemoProgress)
 
 /** Read once, because another tab can end the tour, and the guide must then say so. */
 const hasTour = loadLocal('tour') !== null

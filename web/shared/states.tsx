@@ -2,6 +2,7 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import type { Problem } from './client.ts'
 import { useT } from './i18n.ts'
+import { isReachable } from './request.ts'
 
 /** The loading indicator appears only after this delay, so that fast pages do not flicker. */
 const loadingDelayMilliseconds = 150
@@ -39,14 +40,6 @@ export function Empty({ text, children }: { text: string; children?: ReactNode }
 
 /** How often an offline page checks whether the server is reachable. */
 const probeMilliseconds = 4000
-
-async function isReachable(): Promise<boolean> {
-  try {
-    return (await fetch('/health', { cache: 'no-store' })).ok
-  } catch {
-    return false
-  }
-}
 
 /** The error state, with an optional retry button. When offline, it retries automatically once the server is reachable. */
 export function Failed({ problem, retry }: { problem: Problem; retry?: () => void }) {

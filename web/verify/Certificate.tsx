@@ -16,6 +16,7 @@ import { useLargeText } from '../shared/appearance.ts'
 import { VerdictLayout, type Tone } from '../shared/party-life/floating/VerdictCard.tsx'
 import { ReadAloud } from './ReadAloud.tsx'
 import { Switches } from './Switches.tsx'
+import { sendHttpRequest } from '../shared/request.ts'
 
 interface VerificationResult {
   outcome: CertificateOutcome | 'NO_CODE' | 'NOT_IN_FILE' | 'NO_ANSWER'
@@ -37,7 +38,7 @@ const tones: Record<VerificationResult['outcome'], Tone> = {
 /** Fetches without credentials and without using a cache. */
 async function fetchText(path: string): Promise<string | undefined> {
   try {
-    const response = await fetch(path, { credentials: 'omit', cache: 'no-store' })
+    const response = await sendHttpRequest(path, { credentials: 'omit', cache: 'no-store' })
     return response.ok ? await response.text() : undefined
   } catch {
     return undefined

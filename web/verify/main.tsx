@@ -12,6 +12,7 @@ import { initTranslations } from '../shared/i18n.ts'
 import { initAppearance } from '../shared/appearance.ts'
 import { AppErrorBoundary } from '../shared/AppErrorBoundary.tsx'
 import { Verify } from './Verify.tsx'
+import { registerServiceWorker } from '../shared/worker/register.ts'
 import './verify.css'
 
 /** The page that a certificate's QR code opens. */
@@ -39,9 +40,7 @@ startBranding()
 void start()
 
 // The service worker caches this page for offline use.
-if ('serviceWorker' in navigator) {
-  window.addEventListener('load', () => void navigator.serviceWorker.register('/verify-sw.js', { scope: '/verify' }).catch(() => {}))
-}
+window.addEventListener('load', () => void registerServiceWorker('/verify-sw.js', '/verify'))
 
 declare global {
   interface TranslationKeys extends KeysOf<{ verify: typeof zhVerify }> {}

@@ -3,6 +3,7 @@ import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { Logger } from 'pino'
+import { apiHeader } from '#contract/node'
 import { isDatabaseUnavailable, isOverload, isStatementTimeout } from '../db/database.ts'
 import { DomainError, preferredLanguage, tooLargeError, toProblemJson } from '../runtime/errors.ts'
 import type { ErrorFormatter } from '../operations/handle.ts'
@@ -12,7 +13,7 @@ import { clockAhead } from '../runtime/clock.ts'
 const securityHeaders = {
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",
   'x-content-type-options': 'nosniff',
-  'cross-origin-resource-policy': 'same-origin',
+  [apiHeader]: 'same-origin',
   'referrer-policy': 'no-referrer',
   'cache-control': 'no-store',
 } as const

@@ -5,6 +5,7 @@ import { type Pool, sql } from '../db/database.ts'
 import { transact } from '../db/transact.ts'
 import { type Projection, projectionLag } from '../events/projections.ts'
 import type { Metrics } from '../load/metrics.ts'
+import { setStandardHeaders } from './errorResponse.ts'
 
 interface HealthDependencies {
   pool: Pool
@@ -26,7 +27,8 @@ export function addHealthRoutes(http: FastifyInstance, { pool, metrics, projecti
       ({ ready }) => ready,
       () => false,
     )
-  http.get('/health', () => ({ alive: true }))
+  // Pages tell the platform's answer from a gateway's by these headers, and set their clocks by it.
+  http.get('/health', (_request, reply) => setStandardHeaders(reply).send({ alive: true }))
   http.get('/ready', async (_request, reply) => ((await isReady()) ? { ready: true } : reply.status(503).send({ ready: false })))
   http.get('/metrics', async (request, reply) => {
     const { authorization = '' } = request.headers

@@ -1,4 +1,5 @@
 import { useEffect, useReducer } from 'react'
+import { withDownloadLimit } from '../../shared/lazyPage.ts'
 import { Loading } from '../../shared/states.tsx'
 import type { Page } from '../ui/feature.ts'
 import { loadPage } from '../ui/navigation.ts'
@@ -6,7 +7,7 @@ import { loadPage } from '../ui/navigation.ts'
 const downloads = new WeakMap<Page, PromiseSettledResult<Page['component']>>()
 
 async function download(page: Page): Promise<void> {
-  const [result] = await Promise.allSettled([loadPage(page)])
+  const [result] = await Promise.allSettled([withDownloadLimit(loadPage(page))])
   downloads.set(page, result)
 }
 

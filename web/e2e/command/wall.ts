@@ -62,7 +62,11 @@ export async function steerWall(site: TestSite): Promise<void> {
   await expect.poll(() => streamSocket !== undefined).toBe(true)
 
   // A new deployment: the server restarts and serves other scripts.
-  await wall.route('**/screen/wall', (route) => route.fulfill({ body: '<script src="/assets/next.js"></script>' }), { times: 1 })
+  await wall.route(
+    '**/screen/wall',
+    async (route) => route.fulfill({ response: await route.fetch(), body: '<script src="/assets/next.js"></script>' }),
+    { times: 1 },
+  )
   const reloaded = wall.waitForEvent('load')
   site.app.http.server.closeAllConnections()
   await reloaded

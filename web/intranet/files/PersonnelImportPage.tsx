@@ -8,11 +8,11 @@ import { ImportFlow } from '../../console/administration/imports/ImportFlow.tsx'
 import { FormError } from '../../console/ui/field/FormError.tsx'
 import { useUrlState } from '../../console/ui/urls.ts'
 import { call, Problem } from '../../shared/client.ts'
-import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAsyncAction, useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { FilePickerButton } from './formParts.tsx'
+import { requestId } from '../../shared/requestId.ts'
 
 export function PersonnelImportPage() {
   const t = useT()
@@ -69,7 +69,7 @@ function FormsUpload({ organisationId, onUploaded }: { organisationId: string; o
       throw new Problem('TOO_LARGE', 413, t('cadreRoster.import.limits', limits))
     const [first] = files
     const body = first !== undefined && files.length === 1 ? first : await zipFiles(files)
-    const params = { organisationId, importId: newId() }
+    const params = { organisationId, importId: requestId(uploadForms.id, organisationId, files) }
     await call(uploadForms, { params, query: { name: Array.from(body.name).slice(-200).join('') }, body })
     onUploaded(params.importId)
   })

@@ -6,10 +6,10 @@ import { type Criteria, deleteSavedSearch, listSavedSearches, putSavedSearch, te
 import { Field } from '../../console/ui/field/Field.tsx'
 import { FormError } from '../../console/ui/field/FormError.tsx'
 import { NativeSelect } from '../../console/ui/field/NativeSelect.tsx'
-import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { flagCriteria, useSearch } from './criteria.ts'
+import { requestId } from '../../shared/requestId.ts'
 
 export function SearchForm({ organisationId }: { organisationId: string }) {
   const t = useT()
@@ -33,7 +33,7 @@ export function SearchForm({ organisationId }: { organisationId: string }) {
     const replaced = [opened, ...saved].find((search) => search?.name === name.trim())
     setOpened(undefined)
     const body = { name: name.trim(), criteria: { ...current, on: undefined }, columns: [...columns], version: replaced?.version }
-    saving.run({ params: { organisationId, searchId: newId() }, body }).then(
+    saving.run({ params: { organisationId, searchId: requestId('search', organisationId, body) }, body }).then(
       () => setName(''),
       () => {},
     )

@@ -5,6 +5,7 @@ import { click, setUpPages, textsOf, waitForLoaded } from '../../test/renderPage
 import { features } from '../features.ts'
 import { Mobile } from '../Mobile.tsx'
 import { registerMenus } from '../ui/menu.ts'
+import { apiResponse } from '../../test/apiResponse.ts'
 
 registerMenus(features)
 const { render, refetch } = setUpPages(<Mobile />, { mobile })
@@ -23,7 +24,7 @@ test('a member whom WeChat refuses is asked to follow the account', async () => 
   const link = { provider: 'WECHAT', name: { zh: '微信', en: 'WeChat' }, linkedAt: '2026-01-05T00:00:00Z', notifies: true, isRefused: true }
   const serverFetch = fetch
   vi.stubGlobal('fetch', (path: string, init: RequestInit) =>
-    path.includes('/me/linked-accounts') ? Promise.resolve(Response.json({ items: [link] })) : serverFetch(path, init),
+    path.includes('/me/linked-accounts') ? Promise.resolve(apiResponse({ items: [link] })) : serverFetch(path, init),
   )
   await refetch()
   await expect.poll(() => textsOf('.linked-accounts .bad').join()).toContain('请关注本平台的服务号')

@@ -30,10 +30,11 @@ import { TodoSummary } from './TodoSummary.tsx'
 import { Shortcuts } from './Shortcuts.tsx'
 import { greetingAt } from './greeting.ts'
 import { useAgenda } from './useAgenda.ts'
+import { lazyExtra } from '../../shared/lazyPage.ts'
 
-const OrganisationsToHelp = lazy(async () => ({ default: (await import('../core/cases/work/SubordinatesPage.tsx')).OrganisationsToHelp }))
+const OrganisationsToHelp = lazyExtra(async () => (await import('../core/cases/work/SubordinatesPage.tsx')).OrganisationsToHelp)
 const Resident = lazy(async () => ({ default: (await import('./Resident.tsx')).Resident }))
-const FloatingHomeCard = lazy(async () => ({ default: (await import('../party-life/floating/HomeCard.tsx')).HomeCard }))
+const FloatingHomeCard = lazyExtra(async () => (await import('../party-life/floating/HomeCard.tsx')).HomeCard)
 
 const noticeLimit = 30
 

@@ -1,4 +1,4 @@
-import { lazy, Suspense, type ReactElement, type ReactNode } from 'react'
+import { Suspense, type ReactElement, type ReactNode } from 'react'
 import { Link } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { useOptionalSession } from '../../shared/session.tsx'
@@ -8,10 +8,11 @@ import { hasBranch } from '../ui/tabSets.ts'
 import { Icon } from '../ui/Icon.tsx'
 import { Page } from '../ui/Page.tsx'
 import { PostSwitcher } from './PostSwitcher.tsx'
+import { lazyExtra } from '../../shared/lazyPage.ts'
 import './home.css'
 import './translations.ts'
 
-const HomeFeed = lazy(async () => ({ default: (await import('./HomeFeed.tsx')).HomeFeed }))
+const HomeFeed = lazyExtra(async () => (await import('./HomeFeed.tsx')).HomeFeed)
 
 /** The frame of every home page: the coloured header with the search and the four channels, and courses and news at the end. */
 export function HomeLayout({ title, aside, children }: { title: string; aside: ReactNode; children: ReactNode }): ReactElement {

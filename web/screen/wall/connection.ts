@@ -3,6 +3,7 @@ import { followWall, requestWallCode, type WallEvent, wallHeartbeatSeconds } fro
 import { buildApiUrl, call } from '../../shared/client.ts'
 import { loadLocal, saveLocal } from '../../shared/device.ts'
 import { newDisplaySecret } from '../../shared/displaySecret.ts'
+import { isPlatformPage } from '../../shared/platformPage.ts'
 
 /** A half-open connection reports no error, so this much silence ends it. */
 const silenceMilliseconds = 3 * wallHeartbeatSeconds * 1000
@@ -17,7 +18,8 @@ const scriptsOf = (page: Document) => [...page.querySelectorAll('script[src]')].
 /** Checks whether the server has another build of this page. Script names contain a hash of their content. */
 async function isOutdated(signal: AbortSignal): Promise<boolean> {
   const response = await fetch(location.pathname, { cache: 'no-store', signal })
-  if (!response.ok) throw new Error(`the page answered ${response.status}`)
+  // A gateway's page has other scripts too, and a reload would leave the wall on it.
+  if (!isPlatformPage(response)) throw new Error(`the page answered ${response.status}`)
   // Only the scripts are parsed, because the content security policy would refuse the page's styles.
   const tags = (await response.text()).match(/<script[^>]*><\/script>/g) ?? []
   const served = scriptsOf(new DOMParser().parseFromString(tags.join(''), 'text/html'))

@@ -1,17 +1,43 @@
-/** Estimates how far the server's clock is ahead of the device's, from a response's `Date` header. */
-import type { ResponseTiming } from '../client.ts'
+/** Estimates how far the server's clock is ahead of the device's, from the `Date` header of fresh responses. */
+import type { ResponseTiming } from '../request.ts'
 
-/** The `Date` header is truncated to seconds, so on average it is half a second early. */
-const halfSecond = 500
-/** A slower round trip makes the estimate too imprecise. */
-const maxRoundTripMilliseconds = 4000
-/** Smaller offsets count as zero, because the header is not more precise. */
-const toleranceMilliseconds = 1500
+/** The `Date` header is truncated to seconds. */
+const resolutionMilliseconds = 1000
+/** Smaller errors count as zero, because the header is not more precise. */
+const toleranceMilliseconds = 1000
 
-/** @returns the offset in milliseconds, 0 if the clocks agree, or null if the response is unusable */
-export function estimateClockOffset({ date, asked, answered }: ResponseTiming): number | null {
+/**
+ * The server wrote the header at some moment between the request and the response, so a response gives a range for the offset. A slow
+ * response therefore corrects only an offset that cannot be right.
+ * @param known the offset so far, in milliseconds
+ * @returns the offset in milliseconds, 0 if the clocks agree, or `known` if the response is unusable
+ */
+export function estimateClockOffset({ date, asked, answered }: ResponseTiming, known: number | null): number | null {
   const serverTime = Date.parse(date ?? '')
-  if (Number.isNaN(serverTime) || answered < asked || answered - asked > maxRoundTripMilliseconds) return null
-  const offset = Math.round(serverTime + halfSecond - (asked + answered) / 2)
-  return Math.abs(offset) <= toleranceMilliseconds ? 0 : offset
+  if (Number.isNaN(serverTime) || answered < asked) return known
+  const [least, most] = [serverTime - answered, serverTime + resolutionMilliseconds - asked]
+  const isPossible = (offset: number | null): boolean =>
+    offset !== null && offset >= least - toleranceMilliseconds && offset <= most + toleranceMilliseconds
+  if (isPossible(known)) return known
+  return isPossible(0) ? 0 : Math.round((least + most) / 2)
+}
+
+/**
+ * Chooses the offset for a queued command. The device's clock may have been set since the last response, before or after the user acted.
+ * A phone usually corrects its clock when the network returns, so the larger offset is tried first. The result must put the command
+ * between the last sync and now.
+ * @param command `offsetMs` is the offset that was known when the command was written
+ * @param state `offsetMs` is the current offset, and `asOf` the server's time of the last sync
+ * @returns milliseconds, or null if no offset was ever measured
+ */
+export function chooseCommandOffset(
+  { deviceAt, offsetMs: written }: { deviceAt: string; offsetMs: number | null },
+  { offsetMs: current, asOf }: { offsetMs: number | null; asOf: string | null },
+): number | null {
+  if (written === null || current === null) return current ?? written
+  const isPlausible = (offset: number): boolean => {
+    const moment = Date.parse(deviceAt) + offset
+    return moment <= Date.now() + current + toleranceMilliseconds && !(moment < Date.parse(asOf ?? '') - toleranceMilliseconds)
+  }
+  return (Math.abs(written) > Math.abs(current) ? [written, current] : [current, written]).find(isPlausible) ?? written
 }

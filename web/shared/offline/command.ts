@@ -7,6 +7,7 @@ import type { AnyInput } from '../client.ts'
 import { newId } from '../device.ts'
 import type { OfflineCache } from './offlineCache.ts'
 import type { PendingCommand } from './syncProtocol.ts'
+import { getSyncState } from './syncState.ts'
 import type { GatheringDetail } from './predict.ts'
 
 const maxSeenEntries = 60
@@ -61,7 +62,7 @@ export function createCommand(
     ...(base === undefined ? {} : { base }),
     postId,
     deviceAt: new Date().toISOString(),
-    offsetMs: null,
+    offsetMs: getSyncState().offsetMs,
   }
 }
 

@@ -1,6 +1,7 @@
 /** Runs the real sync loop, transport and client. The network and IndexedDB are replaced. */
 import { afterEach, expect, test, vi } from 'vitest'
 import type { PendingCommand } from './syncProtocol.ts'
+import { apiResponse } from '../../test/apiResponse.ts'
 
 afterEach(() => {
   vi.useRealTimers()
@@ -39,7 +40,7 @@ async function createSyncLoop(commandIds: string[], details: Record<string, Part
 
 test('a pull that is requested during another one runs after it', async () => {
   const { signIn, sync } = await createSyncLoop([])
-  const pull = vi.fn<typeof fetch>(async () => Response.json({ entries: [], held: null, cursor: '' }))
+  const pull = vi.fn<typeof fetch>(async () => apiResponse({ entries: [], held: null, cursor: '' }))
   vi.stubGlobal('fetch', pull)
   await signIn()
   pull.mockClear()
@@ -49,20 +50,20 @@ test('a pull that is requested during another one runs after it', async () => {
 
 test('unsent commands survive a session that the server ended, and are sent after the next sign-in', async () => {
   const { signIn, forget, outbox } = await createSyncLoop(['first', 'second'])
-  const refuse = vi.fn<typeof fetch>(async () =>
-    Response.json({ code: 'NOT_SIGNED_IN', status: 401, title: '', fields: [] }, { status: 401 }),
+  const refuse = vi.fn<typeof fetch>(async (url) =>
+    url === '/health' ? apiResponse({}) : apiResponse({ code: 'NOT_SIGNED_IN', status: 401, title: '', fields: [] }, 401),
   )
   vi.stubGlobal('fetch', refuse)
   await signIn()
-  expect(refuse).toHaveBeenCalledOnce()
+  expect(refuse.mock.calls.map(([url]) => url)).toEqual(['/health', '/api/me/acts/first'])
   expect(outbox()).toHaveLength(2)
   expect(forget).not.toHaveBeenCalled()
 
   const delivered: string[] = []
   vi.stubGlobal('fetch', async (url: string, { method }: RequestInit) => {
-    if (method === 'GET') return Response.json({ entries: [], held: null, cursor: '' })
+    if (method !== 'PUT') return apiResponse({ entries: [], held: null, cursor: '' })
     delivered.push(url)
-    return Response.json({ outcome: 'DONE', answer: null })
+    return apiResponse({ outcome: 'DONE', answer: null })
   })
   await signIn()
   expect(delivered).toEqual(['/api/me/acts/first', '/api/me/acts/second'])
@@ -80,10 +81,10 @@ test('a command of a locked staff post holds back only its own post and its own 
   const delivered: string[] = []
   let isLocked = true
   vi.stubGlobal('fetch', async (url: string, { method, headers }: RequestInit) => {
-    if (method === 'GET') return Response.json({ entries: [], held: null, cursor: '' })
-    if (isLocked && new Headers(headers).get('x-post') !== 'member') return Response.json({ code: 'STAFF_SIGN_IN_NEEDED' }, { status: 401 })
+    if (method !== 'PUT') return apiResponse({ entries: [], held: null, cursor: '' })
+    if (isLocked && new Headers(headers).get('x-post') !== 'member') return apiResponse({ code: 'STAFF_SIGN_IN_NEEDED', title: '' }, 401)
     delivered.push(url.replace('/api/me/acts/', ''))
-    return Response.json({ outcome: 'MERGED', answer: null })
+    return apiResponse({ outcome: 'MERGED', answer: null })
   })
   await signIn()
   expect(delivered).toEqual(['leave'])

@@ -3,31 +3,25 @@
  * sends the queue automatically, and each command takes effect once.
  */
 import { putAttendance } from '#contract/party-life/attendance'
-import { openCase } from '#contract/core/cases'
 import { getGathering } from '#contract/party-life/meetings'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { putRecord } from '#contract/party-life/record'
-import {
-  type AnyInput,
-  type ResponseTiming,
-  onResponseTiming,
-  onSignedOut,
-  currentPostId,
-  Problem,
-  registerOfflineAdapter,
-} from '../client.ts'
+import { type AnyInput, onSignedOut, currentPostId, Problem, registerOfflineAdapter } from '../client.ts'
 import { saveLocal, loadLocal as remembered } from '../device.ts'
 import { currentLanguage, translate } from '../i18n.ts'
+import { isReachable, onResponseTiming, type ResponseTiming } from '../request.ts'
 import { createCommand, optimisticResponse, isResubmission, SeenVersions } from './command.ts'
 import { OfflineCache } from './offlineCache.ts'
 import { waitForReceipt, emitReceipt } from './receipts.ts'
 import { estimateClockOffset } from './clock.ts'
+import { requestPersistentStorage } from './persistence.ts'
 import { closeDrafts, countDrafts, openDrafts } from './drafts.ts'
 import {
   ServerUnavailableError,
   type CacheEntry,
   needsStaffSignIn,
   pullChanges,
+  recordIdsOf,
   sendPendingCommands,
   type CommandNotice,
   type PendingCommand,
@@ -35,11 +29,14 @@ import {
 import { initialSyncState, offlineFilter, setSyncState, getSyncState } from './syncState.ts'
 import { loadVoteRules, type GatheringDetail } from './predict.ts'
 import { httpTransport } from './transport.ts'
+import { hasNoFilesToSend, uploadPendingFiles } from './uploads.ts'
 import { EncryptedStore } from './encryptedStore.ts'
 
 /** The user's own changes appear immediately. Other users' changes are pulled after this pause in activity. */
 const pullDelayMilliseconds = 2500
 const retryMilliseconds = 8000
+/** With nothing to send, a retry only keeps the status true. */
+const idleRetryMilliseconds = 30_000
 const syncIntervalMilliseconds = 300_000
 /** Warn the user below this much free storage, before writes start to fail. */
 const lowStorageBytes = 30_000_000
@@ -141,13 +138,17 @@ async function openAfter(before: Promise<void>, accountId: string): Promise<void
 }
 
 /** Runs `work` in one tab at a time. Without Web Locks, the server's receipts still prevent duplicates. */
-const withSyncLock = <T>(work: () => Promise<T>): Promise<T> =>
-  'locks' in navigator ? (navigator.locks.request('yigongli.sync', work) as Promise<T>) : work()
+const withLock = <T>(name: 'sync' | 'upload', work: () => Promise<T>): Promise<T> =>
+  'locks' in navigator ? (navigator.locks.request(`yigongli.${name}`, work) as Promise<T>) : work()
 
 let running: Promise<void> | undefined
 /** A sync that was requested while another was running. */
 let nextSync: { fetching: boolean } | undefined
 let timer: ReturnType<typeof setTimeout> | undefined
+let isUploading = false
+const failures = { commands: false, files: false }
+/** The device's clock may have been set while the app was closed or offline. */
+let isClockChecked = false
 
 function scheduleSync(milliseconds: number): void {
   clearTimeout(timer)
@@ -172,43 +173,78 @@ export async function sync(fetching = true, since = Date.now()): Promise<void> {
   if (next !== undefined) await sync(next.fetching)
 }
 
+function recordFailure(part: keyof typeof failures, hasFailed: boolean): void {
+  failures[part] = hasFailed
+  setSyncState({ isRetrying: failures.commands || failures.files })
+}
+
+/** Schedules the next sync, sooner than `milliseconds` if the last one failed. */
+function scheduleNextSync(milliseconds: number): void {
+  const { waiting, reached, isRetrying } = getSyncState()
+  if (waiting.length > 0 && (isRetrying || !reached)) scheduleSync(retryMilliseconds)
+  else scheduleSync(reached ? milliseconds : idleRetryMilliseconds)
+}
+
 async function runSync(fetching: boolean, since: number): Promise<void> {
   if (opened === undefined) return
   const { store } = opened
   try {
     const count = getSyncState().waiting.length
-    await withSyncLock(async () => {
-      await sendPendingCommands(
-        store,
-        { ...httpTransport, deliver: (sent) => deliver(store, sent) },
-        (sent, answer) => new OfflineCache(cachedEntries, getSyncState().waiting, activePostId()).after(sent, answer),
-        emitReceipt,
-      )
-      if (fetching) await pullAllPosts(store)
-    })
+    const sentCount = await withLock('sync', () => sendOutbox(store))
+    if (fetching) await withLock('sync', () => pullAllPosts(store))
     await reloadAndNotifyTabs()
     if (fetching) {
-      invalidateQueries(count > 0 || usedCache ? undefined : since)
+      invalidateQueries(sentCount > 0 || usedCache ? undefined : since)
       usedCache = false
-      scheduleSync(syncIntervalMilliseconds)
-    } else {
+    } else if (sentCount > 1) {
       // After a single command, the page that sent it refetches by itself.
-      if (count > 1) invalidateQueries()
-      if (count > 0) scheduleSync(pullDelayMilliseconds)
+      invalidateQueries()
     }
+    if (fetching || count > 0) scheduleNextSync(fetching ? syncIntervalMilliseconds : pullDelayMilliseconds)
   } catch (error) {
     await reloadAndNotifyTabs()
-    scheduleSync(getSyncState().waiting.length > 0 ? retryMilliseconds : syncIntervalMilliseconds)
+    scheduleNextSync(syncIntervalMilliseconds)
     if (isQuotaError(error)) setSyncState({ tight: true })
     else if (!(error instanceof ServerUnavailableError)) throw error
   }
 }
 
-/** Uploads a command's scans or photos before it. The upload code is lazy-loaded, because few commands have files. */
-async function deliver(store: EncryptedStore, sent: PendingCommand): ReturnType<typeof httpTransport.deliver> {
-  if ([openCase.id, putRecord.id, 'incidents.putFieldUpdate', 'forms.putReply'].includes(sent.operation))
-    await (await import('./files.ts').catch(() => Promise.reject(new ServerUnavailableError()))).sendFiles(store, sent)
-  return httpTransport.deliver(sent)
+/**
+ * @returns the number of commands that got a receipt
+ * @throws `ServerUnavailableError` if the server was unreachable
+ */
+async function sendOutbox(store: EncryptedStore): Promise<number> {
+  const { waiting } = getSyncState()
+  let isSent = false
+  let sentCount = 0
+  try {
+    if (waiting.length > 0 && !isClockChecked && !(await isReachable())) throw new ServerUnavailableError()
+    if (waiting.every(hasNoFilesToSend)) failures.files = false
+    else if (!isUploading) void uploadInBackground(store)
+    isSent = await sendPendingCommands(
+      store,
+      httpTransport,
+      (sent, answer) => new OfflineCache(cachedEntries, getSyncState().waiting, activePostId()).after(sent, answer),
+      (receipt) => {
+        sentCount += 1
+        emitReceipt(receipt)
+      },
+      hasNoFilesToSend,
+    )
+    return sentCount
+  } finally {
+    // The status must not wait for the pull.
+    if (waiting.length > 0) await reloadState()
+    recordFailure('commands', !isSent)
+  }
+}
+
+async function uploadInBackground(store: EncryptedStore): Promise<void> {
+  isUploading = true
+  const isDone = await withLock('upload', () => uploadPendingFiles(store, () => void sync(false))).catch(() => false)
+  isUploading = false
+  recordFailure('files', !isDone)
+  if (!getSyncState().waiting.every(hasNoFilesToSend)) scheduleSync(retryMilliseconds)
 }
 
 async function pullAllPosts(store: EncryptedStore): Promise<void> {
@@ -301,17 +337,16 @@ function recordMarksAsSeen(marked: PendingCommand): void {
 }
 
 function handleResponseTiming(timing: ResponseTiming | undefined): void {
-  const reconnected = timing !== undefined && !getSyncState().reached
-  if (timing === undefined) {
-    if (getSyncState().reached) setSyncState({ reached: false })
-    return
-  }
-  const offsetMs = estimateClockOffset(timing)
-  if (offsetMs !== null && offsetMs !== getSyncState().offsetMs) void opened?.store.keepWord('offset', String(offsetMs)).catch(() => {})
-  if (reconnected || (offsetMs !== null && offsetMs !== getSyncState().offsetMs))
-    setSyncState({ reached: true, offsetMs: offsetMs ?? getSyncState().offsetMs })
-  // A response inside a running sync needs no second pull. Asking for one would loop while a later request keeps failing.
-  if (reconnected) void sync(running === undefined)
+  const before = getSyncState()
+  const reached = timing !== undefined
+  const offsetMs = reached ? estimateClockOffset(timing, before.offsetMs) : before.offsetMs
+  isClockChecked = reached
+  if (offsetMs !== before.offsetMs) void opened?.store.keepWord('offset', String(offsetMs)).catch(() => {})
+  if (reached !== before.reached || offsetMs !== before.offsetMs) setSyncState({ reached, offsetMs })
+  // A running sync schedules the next one itself. Starting one here would loop while a single request keeps failing.
+  if (reached === before.reached || running !== undefined) return
+  if (reached && !isUploading) void sync()
+  else scheduleNextSync(retryMilliseconds)
 }
 
 /**
@@ -332,6 +367,8 @@ export function startOffline(holds: typeof hasUserInput, covers: (operation: Ope
     waiting: () => countDrafts() + getSyncState().waiting.length + getSyncState().told.filter(isRejectedInput).length,
     forget: deleteOfflineData,
     isAway,
+    isPending: (params) =>
+      recordIdsOf(params).some((id) => getSyncState().waiting.some((command) => recordIdsOf(command.params).includes(id))),
     act,
     answer: async (operation, input) => {
       usedCache = true
@@ -352,8 +389,9 @@ export function startOffline(holds: typeof hasUserInput, covers: (operation: Ope
   onSignedOut(() => void opening.then(() => opened?.store.keepPosts([]).then(reloadAndNotifyTabs, () => {})))
   channel?.addEventListener('message', () => void reloadState().then(() => invalidateQueries()))
   window.addEventListener('online', () => void sync())
-  window.addEventListener('offline', () => setSyncState({ reached: false }))
+  window.addEventListener('offline', () => handleResponseTiming(undefined))
   document.addEventListener('visibilitychange', () => {
+    isClockChecked = false
     if (document.visibilityState === 'visible' && opened !== undefined) scheduleSync(0)
   })
 }
@@ -364,7 +402,7 @@ export async function startAccountSync(accountId: string, postIds: readonly stri
   invalidateQueries = onChange
   const entered = Date.now()
   await openStore(accountId)
-  void navigator.storage?.persist?.().catch(() => {})
+  void requestPersistentStorage().then((isPersistent) => setSyncState({ isPersistent }))
   await sync(true, entered)
 }
 

@@ -1,5 +1,5 @@
 /**
- * The sync protocol between a device and the server. Commands are sent one at a time in order, and changes are pulled page by page. The
+ * The sync protocol between a device and the server. Commands are sent one at a time, and changes are pulled page by page. The
  * store and the transport are injected. Any interrupted step can safely be repeated.
  */
 import type { z } from 'zod'
@@ -55,7 +55,7 @@ export interface CacheChanges {
 
 /** The device's connection to the server. */
 export interface SyncTransport {
-  /** @throws `ServerUnavailableError` if the server was unreachable. The command may or may not have arrived. */
+  /** @throws `ServerUnavailableError` if no receipt came. The command may or may not have arrived. */
   deliver(act: PendingCommand): Promise<ReturnsOf<typeof putAct>>
   /** @throws `ServerUnavailableError` if the server was unreachable */
   page(postId: string, since: string | undefined): Promise<SyncPage>
@@ -64,18 +64,29 @@ export interface SyncTransport {
 /** The server was unreachable or asked the client to retry later. */
 export class ServerUnavailableError extends Error {}
 
+/** One command failed, but others can be sent. */
+export class CommandFailedError extends ServerUnavailableError {}
+
 type DeliveryResponse = ReturnsOf<typeof putAct>
 
 /** Did the server refuse a staff post until the user completes the sign-in? */
 export const needsStaffSignIn = (error: unknown): boolean => (error as Error).message === 'STAFF_SIGN_IN_NEEDED'
 
-/** Commands keep their order within a post, and across posts if their addresses name the same record. */
-const mustFollow = (later: PendingCommand, { postId, params }: PendingCommand): boolean =>
-  later.postId === postId || Object.keys(params).some((name) => name !== 'organisationId' && later.params[name] === params[name])
+/** Lists the IDs in a path that name a record. Most paths also name the organisation. */
+export const recordIdsOf = ({ organisationId: _organisation, ...ids }: Record<string, string>): string[] => Object.values(ids)
+
+/** Does a command name a record that an earlier one writes, in its path or in its body? */
+function dependsOn({ params, body }: PendingCommand, earlier: PendingCommand): boolean {
+  const text = JSON.stringify([params, body])
+  return recordIdsOf(earlier.params).some((id) => text.includes(`"${id}"`))
+}
 
 /**
- * Sends all pending commands, oldest first. A command that waits for the staff sign-in stays queued, with those that must follow it.
+ * Sends all pending commands, oldest first. A command that fails alone stays queued with those that depend on it, and the others go ahead.
+ * If it waits for the staff sign-in, so does the rest of its post.
  * @param freshen returns the cache update for a delivered command
+ * @param isReady false for a command whose files are still being uploaded
+ * @returns false if a command failed and must be tried again soon
  * @throws `ServerUnavailableError` if the server was unreachable
  */
 export async function sendPendingCommands(
@@ -83,14 +94,19 @@ export async function sendPendingCommands(
   transport: SyncTransport,
   freshen: (act: PendingCommand, response: DeliveryResponse) => CacheUpdate | undefined,
   listener: (response: DeliveryResponse) => void = () => {},
-): Promise<void> {
+  isReady: (act: PendingCommand) => boolean = () => true,
+): Promise<boolean> {
   const held: PendingCommand[] = []
+  const lockedPosts = new Set<string | null>()
+  let hasFailed = false
   for (const act of await store.waiting()) {
-    const response = held.some((earlier) => mustFollow(act, earlier))
+    const mustWait = lockedPosts.has(act.postId) || !isReady(act) || held.some((earlier) => dependsOn(act, earlier))
+    const response = mustWait
       ? undefined
       : await transport.deliver(act).catch((error: unknown) => {
-          if (needsStaffSignIn(error)) return undefined
-          throw error
+          if (needsStaffSignIn(error)) lockedPosts.add(act.postId)
+          else if (error instanceof CommandFailedError) hasFailed = true
+          else throw error
         })
     if (response === undefined) {
       held.push(act)
@@ -102,6 +118,7 @@ export async function sendPendingCommands(
     await store.arrived(act.id, needsNoNotice ? undefined : { act, receipt }, freshen(act, response))
     listener(response)
   }
+  return !hasFailed
 }
 
 /** Converts a sync page into cache changes. */

@@ -12,6 +12,10 @@ export interface SyncState {
   asOf: string | null
   /** Whether the last request reached the server. */
   reached: boolean
+  /** Whether the last attempt to send a command or its files failed. */
+  isRetrying: boolean
+  /** Whether the browser has promised not to delete the store by itself. */
+  isPersistent: boolean
   /** Milliseconds by which the server's clock is ahead, or null if not yet measured. */
   offsetMs: number | null
   /** The number of cached responses. */
@@ -29,6 +33,8 @@ export const initialSyncState: SyncState = {
   told: [],
   asOf: null,
   reached: true,
+  isRetrying: false,
+  isPersistent: false,
   offsetMs: null,
   entries: 0,
   tight: false,

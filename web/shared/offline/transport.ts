@@ -1,43 +1,31 @@
 /** The HTTP transport for sync. It separates temporary failures from rejections, and turns a rejection into a receipt. */
 import { getShelf, putAct } from '#contract/portal/sync'
 import { call, Problem } from '../client.ts'
-import { ServerUnavailableError, type SyncTransport } from './syncProtocol.ts'
+import { idleTimeouts, isReachable, timeoutSignal } from '../request.ts'
+import { chooseCommandOffset } from './clock.ts'
+import { CommandFailedError, ServerUnavailableError, type SyncTransport } from './syncProtocol.ts'
 import { getSyncState } from './syncState.ts'
 
 /** Returns whether an error is unrelated to the request's content, so that the request should be retried. */
 export const isRetryableProblem = ({ code, status }: Problem): boolean =>
-  code === 'OFFLINE' || code === 'PASSWORD_CHANGE_NEEDED' || status === 401 || status === 429 || status >= 500
+  code === 'OFFLINE' || code === 'PASSWORD_CHANGE_NEEDED' || [401, 408, 429].includes(status) || status >= 500
 
-/** The request timeout. Without a signal, a connection can appear open for 15 minutes and block the queue. */
-const requestTimeoutMilliseconds = 120_000
-
-/** Returns a signal that aborts a request after a timeout. The client reports this as OFFLINE. */
-export function timeoutSignal(milliseconds = requestTimeoutMilliseconds): AbortSignal {
-  const controller = new AbortController()
-  setTimeout(() => controller.abort(new DOMException('', 'TimeoutError')), milliseconds)
-  return controller.signal
-}
-
-/** @throws `ServerUnavailableError` if the request fails with a retryable error */
-async function mapRetryableErrors<T>(request: Promise<T>): Promise<T> {
-  try {
-    return await request
-  } catch (error) {
-    if (error instanceof Problem && isRetryableProblem(error)) throw new ServerUnavailableError(error.code)
-    throw error
-  }
+/** Converts a retryable problem. Other commands may still get through if the server failed on this one, or answers other requests. */
+export async function toSyncError({ code, status }: Problem): Promise<ServerUnavailableError> {
+  const isOwnFailure = code === 'OFFLINE' ? navigator.onLine && (await isReachable()) : status === 500
+  return isOwnFailure ? new CommandFailedError(code) : new ServerUnavailableError(code)
 }
 
 export const httpTransport: SyncTransport = {
   async deliver({ id, ...written }) {
+    const body = { ...written, offsetMs: chooseCommandOffset(written, getSyncState()) }
+    // A command is small, and a repeated one gets a small receipt, so no retry needs more than a millisecond for each byte.
+    const limit = timeoutSignal(idleTimeouts.background + new Blob([JSON.stringify(body)]).size)
     try {
-      return await mapRetryableErrors(
-        call(putAct, { params: { actId: id }, body: { ...written, offsetMs: getSyncState().offsetMs } }, timeoutSignal(), {
-          post: written.postId ?? '',
-        }),
-      )
+      return await call(putAct, { params: { actId: id }, body }, limit, { post: written.postId ?? '', idleTimeout: idleTimeouts.slow })
     } catch (error) {
       if (!(error instanceof Problem)) throw error
+      if (isRetryableProblem(error)) throw await toSyncError(error)
       // The request was rejected before the command ran. Build a receipt so that the user still sees the error.
       const { code, status, message, fields } = error
       const { operation, deviceAt } = written
@@ -46,5 +34,8 @@ export const httpTransport: SyncTransport = {
       return { ...receipt, said: null, problem, repeated: false, answer: null }
     }
   },
-  page: (postId, since) => mapRetryableErrors(call(getShelf, { query: { since } }, timeoutSignal(), { post: postId })),
+  page: (postId, since) =>
+    call(getShelf, { query: { since } }, undefined, { post: postId, idleTimeout: idleTimeouts.background }).catch((error: unknown) => {
+      throw error instanceof Problem && isRetryableProblem(error) ? new ServerUnavailableError(error.code) : error
+    }),
 }

@@ -3,13 +3,13 @@ import { Button, Input, Upload } from 'antd'
 import { useState } from 'react'
 import { getImportTemplate, importRetentionDays, maxImportBytes, uploadImport } from '#contract/administration/imports'
 import { call, callForFile, Problem } from '../../../shared/client.ts'
-import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { Field } from '../../ui/field/Field.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import type { ImportTarget } from './ImportButton.tsx'
+import { requestId } from '../../../shared/requestId.ts'
 
 const megabytes = maxImportBytes / 2 ** 20
 
@@ -21,7 +21,7 @@ export function UploadStep({ kind, organisationId, variant, onUploaded }: Import
   const template = useFileDownload<true>(() => callForFile(getImportTemplate, { query }))
   const uploading = useAsyncAction(async (file: File) => {
     if (file.size > maxImportBytes) throw new Problem('TOO_LARGE', 413, t('imports.upload.tooLarge', { megabytes }))
-    const params = { organisationId, importId: newId() }
+    const params = { organisationId, importId: requestId(uploadImport.id, organisationId, query, file) }
     await call(uploadImport, { params, query: { ...query, name: Array.from(file.name).slice(-200).join('') }, body: file })
     onUploaded(params.importId)
   })

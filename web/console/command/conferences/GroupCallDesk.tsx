@@ -8,9 +8,9 @@ import { Room } from '../../../shared/core/rooms/Room.tsx'
 import { RoomRecord } from '../../../shared/core/rooms/RoomRecord.tsx'
 import { useWall, VideoWall, WallControls } from '../../../shared/core/rooms/VideoWall.tsx'
 import { timeOf } from '../../../shared/dates.ts'
-import { newId } from '../../../shared/device.ts'
 import { useAsyncAction, useOperation } from '../../../shared/query.ts'
 import { UnitDirectory } from './UnitDirectory.tsx'
+import { requestId } from '../../../shared/requestId.ts'
 
 const pollMilliseconds = 10_000
 
@@ -27,7 +27,7 @@ export function GroupCallDesk({ hidden }: { hidden: boolean }) {
   const { run, busy, problem } = useAsyncAction(async (unitIds: string[]) => {
     if (runningId === undefined) {
       const body = { unitIds, ...(title.trim() !== '' && { title }) }
-      setRoomId((await call(putConference, { params: { conferenceId: newId() }, body })).roomId)
+      setRoomId((await call(putConference, { params: { conferenceId: requestId(putConference.id, body) }, body })).roomId)
     } else await call(addConferenceUnits, { params: { roomId: runningId }, body: { unitIds } })
     setSelected([])
     setTitle('')

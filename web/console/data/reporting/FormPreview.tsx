@@ -17,7 +17,6 @@ import {
   type RowUnit,
 } from '#contract/data/reporting'
 import { useWhenReady } from '../../../shared/data/analytics/useAnswer.ts'
-import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { queryOptionsFor, useAction } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
@@ -26,6 +25,7 @@ import { useAutoFocus } from '../../ui/field/keyboard.ts'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { requestId } from '../../../shared/requestId.ts'
 
 type Place = Pick<FormNotice, 'column' | 'line'>
 
@@ -47,7 +47,7 @@ export function FormPreview({
   const save = (change: { columns: FormColumn[] } | { rowUnits: RowUnit[] }) =>
     void saving.run({ params: { formId }, body: { title, level, columns, version, ...change } }).catch(() => {})
   const copy = (sheet: string) =>
-    void copying.run({ params: { formId: newId() }, body: { sourceId: formId, sheet } }).then(
+    void copying.run({ params: { formId: requestId('copy', formId, sheet) }, body: { sourceId: formId, sheet } }).then(
       ({ id }) => onBind(id),
       () => {},
     )

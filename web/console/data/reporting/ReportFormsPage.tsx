@@ -6,7 +6,6 @@ import { type MonthRange, type Period, unitDimensions } from '#contract/data/que
 import { formLimits, getBriefing, listForms, type ReportForm, uploadForm } from '#contract/data/reporting'
 import { call, callForFile, Problem } from '../../../shared/client.ts'
 import { formatTimestamp } from '../../../shared/dates.ts'
-import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction, useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -16,6 +15,7 @@ import { PeriodField, useMonths } from '../analytics/PeriodField.tsx'
 import { BindingsForm } from './BindingsForm.tsx'
 import { FormPane } from './FormPane.tsx'
 import { useReportDownload } from '../../../shared/data/reporting/useReportDownload.ts'
+import { requestId } from '../../../shared/requestId.ts'
 import '../analytics/translations.ts'
 import '../analytics/analytics.css'
 import './reporting.css'
@@ -25,7 +25,7 @@ export function ReportFormsPage(): ReactElement {
   const request = useOperation(listForms, {})
   const uploading = useAsyncAction(async (file: File) => {
     if (file.size > formLimits.bytes) throw new Problem('TOO_LARGE', 413, t('reporting.tooLarge', { size: formLimits.bytes / 1024 / 1024 }))
-    return call(uploadForm, { params: { formId: newId() }, query: { name: file.name.slice(-200) }, body: file })
+    return call(uploadForm, { params: { formId: requestId(uploadForm.id, file) }, query: { name: file.name.slice(-200) }, body: file })
   })
   const find = (id: string) => request.data?.items.find((each) => each.id === id)
   const count = ({ columns }: ReportForm, kind: string) => columns.filter((column) => column.kind === kind).length

@@ -11,6 +11,7 @@ import { Console } from '../../Console.tsx'
 import { features } from '../../features.ts'
 import { registerFeatures } from '../../ui/navigation.ts'
 import { pathTo } from '../../ui/urls.ts'
+import { apiResponse } from '../../../test/apiResponse.ts'
 
 registerFeatures(features)
 const { render, refetch, signInApi } = setUpPages(<Console />, { console: texts })
@@ -84,7 +85,7 @@ test('a branch’s clerk sees what counting an old reversal in its payment’s y
   vi.stubGlobal('fetch', async (...request: Parameters<typeof fetch>) => {
     const response = await realFetch(...request)
     if (response.url.endsWith(`${id}/counted-day`)) statuses.push(response.status)
-    return response.url.endsWith('/dues') ? Response.json({ ...((await response.json()) as object), lateReversals }) : response
+    return response.url.endsWith('/dues') ? apiResponse({ ...((await response.json()) as object), lateReversals }) : response
   })
   await screen.findByText('近期明细')
   await refetch()

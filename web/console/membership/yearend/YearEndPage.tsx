@@ -5,7 +5,6 @@ import { type ReactElement, type ReactNode, useState } from 'react'
 import { Link } from 'wouter'
 import { putYearEndReminders, type YearEndStep, yearEndSteps } from '#contract/membership/yearEnd'
 import { formatDate, formatDateTime, formatMonthDay, dayOf } from '../../../shared/dates.ts'
-import { newId } from '../../../shared/device.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
@@ -22,6 +21,7 @@ import { phases, stepColumns, type Target, yearEndPath } from './columns.ts'
 import { type Reminded, ReminderResult } from './ReminderResult.tsx'
 import { StepCell } from './StepCell.tsx'
 import { useYearEnd, type YearEnd } from './useYearEnd.ts'
+import { requestId } from '../../../shared/requestId.ts'
 import './translations.ts'
 import './yearEnd.css'
 
@@ -72,7 +72,7 @@ export function YearEndPage({ organisation }: { organisation: Organisation }): R
   const title = t('yearEnd.title', { name: placeName(organisation.shortName), year })
 
   const remind = (unitId?: string): Promise<void> =>
-    reminding.run({ params: { ...params, batchId: newId() }, body: { unitId } }).then(
+    reminding.run({ params: { ...params, batchId: requestId('remind', params, unitId) }, body: { unitId } }).then(
       ({ items }) => setReminded(items),
       () => {},
     )

@@ -3,9 +3,9 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import type { z } from 'zod'
 import { type ExportJob, listExports } from '#contract/portal/exports'
 import type { Problem } from '../../../shared/client.ts'
-import { newId } from '../../../shared/device.ts'
 import { saveToDownloads } from '../../../shared/download.ts'
 import { queryOptionsFor } from '../../../shared/query.ts'
+import { requestId } from '../../../shared/requestId.ts'
 
 export type Job = z.output<typeof ExportJob>
 
@@ -32,7 +32,7 @@ export function useExport<Which>(
   const queries = useQueryClient()
   const { mutate, isPending, variables, error } = useMutation<void, Problem, Which>({
     async mutationFn(which) {
-      const { job } = await start(newId(), { onlyIfLarge: true }, which)
+      const { job } = await start(requestId('export', location.href, which), { onlyIfLarge: true }, which)
       if (job === null) saveToDownloads(await download(which))
       else await queries.invalidateQueries({ queryKey: [listExports.id] })
     },

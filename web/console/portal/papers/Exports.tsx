@@ -18,7 +18,6 @@ import {
 } from '#contract/portal/papers'
 import { call, callForFile } from '../../../shared/client.ts'
 import { formatDateTime } from '../../../shared/dates.ts'
-import { newId } from '../../../shared/device.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
@@ -28,6 +27,7 @@ import { ExportStatus } from '../exports/ExportStatus.tsx'
 import { useExport } from '../exports/useExport.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { usePermission } from '../../ui/permissions.ts'
+import { requestId } from '../../../shared/requestId.ts'
 
 type YearbookJob = z.output<typeof Yearbook>
 
@@ -49,7 +49,10 @@ export function Exports({ organisationId, below }: { organisationId: string; bel
     (of) => callForFile(getDutyLedger, { params, query: { year: of, reach: 'below' } }),
   )
   const yearbooks = useAction(putYearbooksExport)
-  const exportYearbooks = () => void yearbooks.run({ params: { ...params, exportId: newId() }, query: { year }, body: {} }).catch(() => {})
+  const exportYearbooks = () =>
+    void yearbooks
+      .run({ params: { ...params, exportId: requestId(putYearbooksExport.id, params, year) }, query: { year }, body: {} })
+      .catch(() => {})
   const busy = taking !== undefined || summary.taking !== undefined
 
   return (
@@ -114,7 +117,9 @@ function Yearbooks({ organisationId, year, onTake }: YearbooksProps) {
   const [form, setForm] = useState<YearbookJob['form']>()
   function buildYearbook(chosen: YearbookJob['form']) {
     setForm(chosen)
-    void creating.run({ params: { ...params, yearbookId: newId() }, body: { year, form: chosen } }).catch(() => {})
+    void creating
+      .run({ params: { ...params, yearbookId: requestId('yearbook', params, year, chosen) }, body: { year, form: chosen } })
+      .catch(() => {})
   }
   return (
     <>

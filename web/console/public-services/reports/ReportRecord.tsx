@@ -11,7 +11,6 @@ import { redactForPublic, type HandlingUnit, handlingUnits } from '#procedures/r
 import { useGuide } from '../../../shared/core/cases/useGuide.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { formatDate } from '../../../shared/dates.ts'
-import { newId } from '../../../shared/device.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
@@ -30,6 +29,7 @@ import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { RaiseReport } from '../../command/incidents/RaiseReport.tsx'
+import { requestId } from '../../../shared/requestId.ts'
 
 interface PartProps {
   params: { organisationId: string; caseId: string }
@@ -123,7 +123,10 @@ function SimilarReports({ params, report: { row, centre } }: PartProps) {
   const merging = useAction(takeStep)
   const [confirmingId, setConfirmingId] = useState<string>()
   const merge = (original: string) =>
-    merging.run({ params: { ...params, entryId: newId() }, body: { step: 'duplicate', answers: { original }, seen: row.entries } })
+    merging.run({
+      params: { ...params, entryId: requestId('duplicate', params, original, row.entries) },
+      body: { step: 'duplicate', answers: { original }, seen: row.entries },
+    })
   return (
     <>
       <h3>{t('reports.alike')}</h3>

@@ -11,7 +11,6 @@ import { listReports, reportCounts, type ReportRow, reportViews } from '#contrac
 import { categories, type HandlingUnit, handlingUnits } from '#procedures/reports'
 import { call, type Problem } from '../../../shared/client.ts'
 import { formatDateTime, formatTimestamp } from '../../../shared/dates.ts'
-import { newId } from '../../../shared/device.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
@@ -27,6 +26,7 @@ import type { Column } from '../../ui/list/DataTable.tsx'
 import { RoutingRulesPage } from './RoutingRulesPage.tsx'
 import { ReportStatistics } from './ReportStatistics.tsx'
 import { ReportRecord } from './ReportRecord.tsx'
+import { requestId } from '../../../shared/requestId.ts'
 
 type Row = z.output<typeof ReportRow>
 const extraTabs = { numbers: ReportStatistics, book: RoutingRulesPage }
@@ -104,7 +104,7 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
     const failed: string[] = []
     for (const { id, number, category, ownership, proposed, entries } of chosen) {
       const body = { step: 'dispatch', answers: { category, ownership, to: proposed }, seen: entries }
-      await call(takeStep, { params: { organisationId, caseId: id, entryId: newId() }, body }).catch(({ message }: Problem) =>
+      await call(takeStep, { params: { organisationId, caseId: id, entryId: requestId(id, body) }, body }).catch(({ message }: Problem) =>
         failed.push(`${number} ${message}`),
       )
     }

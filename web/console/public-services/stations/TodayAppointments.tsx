@@ -3,10 +3,10 @@ import { Link } from 'wouter'
 import { listCases, takeStep } from '#contract/core/cases'
 import { call } from '../../../shared/client.ts'
 import { dayOf } from '../../../shared/dates.ts'
-import { newId } from '../../../shared/device.ts'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
+import { requestId } from '../../../shared/requestId.ts'
 
 interface TodayAppointmentsProps {
   organisationId: string
@@ -22,7 +22,10 @@ export function TodayAppointments({ organisationId, act, give }: TodayAppointmen
     (half) => request.data?.items.filter(({ state, due }) => state === half && due === dayOf(new Date())) ?? [],
   )
   async function checkIn({ id, entries, said }: (typeof rows)[number]) {
-    await call(takeStep, { params: { organisationId, caseId: id, entryId: newId() }, body: { step: 'came', seen: entries, answers: {} } })
+    await call(takeStep, {
+      params: { organisationId, caseId: id, entryId: requestId('came', id, entries) },
+      body: { step: 'came', seen: entries, answers: {} },
+    })
     await give(said['first'] === true ? 'FIRST' : 'BOOKED')
     await request.refetch()
   }

@@ -11,7 +11,7 @@ import { dayOf } from '../../../shared/dates.ts'
 import { saveLocal, loadLocal, newId } from '../../../shared/device.ts'
 import { currentLanguage } from '../../../shared/i18n.ts'
 import { getSyncState } from '../../../shared/offline/syncState.ts'
-import { timeoutSignal } from '../../../shared/offline/transport.ts'
+import { timeoutSignal } from '../../../shared/request.ts'
 
 /** The polling interval and the request timeout. */
 const [pollMilliseconds, timeoutMilliseconds] = [5000, 5000]

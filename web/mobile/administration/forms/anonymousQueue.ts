@@ -6,7 +6,8 @@ import { useSyncExternalStore } from 'react'
 import { putAnonymousReply } from '#contract/administration/forms'
 import { call, type Input, type Problem } from '../../../shared/client.ts'
 import { loadDraft, saveDraft } from '../../../shared/offline/drafts.ts'
-import { isRetryableProblem, timeoutSignal } from '../../../shared/offline/transport.ts'
+import { isRetryableProblem } from '../../../shared/offline/transport.ts'
+import { idleTimeouts } from '../../../shared/request.ts'
 
 interface QueuedSurvey {
   title: string
@@ -16,7 +17,6 @@ interface QueuedSurvey {
 }
 
 const draftName = 'anonymous replies'
-const timeoutMilliseconds = 15_000
 const emptyQueue: QueuedSurvey[] = []
 const listeners = new Set<() => void>()
 
@@ -45,7 +45,7 @@ export function putQueuedSurvey(accountId: string, replyId: string, survey: Queu
 export async function submitSurvey(accountId: string, survey: QueuedSurvey): Promise<void> {
   const { replyId } = survey.input.body
   try {
-    await call(putAnonymousReply, survey.input, timeoutSignal(timeoutMilliseconds))
+    await call(putAnonymousReply, survey.input, undefined, { idleTimeout: idleTimeouts.background })
     putQueuedSurvey(accountId, replyId, null)
   } catch (error) {
     if (!isRetryableProblem(error as Problem)) throw error

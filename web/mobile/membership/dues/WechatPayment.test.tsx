@@ -7,6 +7,7 @@ import { press, setUpPages, waitForLoaded } from '../../../test/renderPages.tsx'
 import { features } from '../../features.ts'
 import { Mobile } from '../../Mobile.tsx'
 import { registerMenus } from '../../ui/menu.ts'
+import { apiResponse } from '../../../test/apiResponse.ts'
 
 registerMenus(features)
 const { render } = setUpPages(<Mobile />, { mobile })
@@ -24,11 +25,11 @@ async function openOrder(userAgent: string, query: string, ...answers: object[])
   onTestFinished(() => agent.mockRestore())
   const [server, order] = [fetch, { state: 'PENDING', requests: [] as unknown[] }]
   vi.stubGlobal('fetch', (path: string, init: RequestInit) => {
-    if (path.endsWith('/wechat-pay/check')) return Promise.resolve(Response.json({ state: order.state, fen: 1000 }))
+    if (path.endsWith('/wechat-pay/check')) return Promise.resolve(apiResponse({ state: order.state, fen: 1000 }))
     if (!path.endsWith('/wechat-pay')) return server(path, init)
     order.requests.push(JSON.parse(init.body as string))
     const answer = answers.shift()
-    return Promise.resolve(answer instanceof Response ? answer : Response.json({ ...pending, ...answer }))
+    return Promise.resolve(answer instanceof Response ? answer : apiResponse({ ...pending, ...answer }))
   })
   navigate(`/dues/wechat-pay/${crypto.randomUUID()}${query}`)
   return order

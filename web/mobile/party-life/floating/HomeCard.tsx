@@ -1,9 +1,10 @@
 /** Checks on the home page whether the member is registered as floating. Most are not, so the card and its rules are lazy-loaded. */
-import { lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { getMyFloating } from '#contract/party-life/floating'
 import { useOperation } from '../../../shared/query.ts'
+import { lazyExtra } from '../../../shared/lazyPage.ts'
 
-const AwayCard = lazy(async () => ({ default: (await import('./AwayCard.tsx')).AwayCard }))
+const AwayCard = lazyExtra(async () => (await import('./AwayCard.tsx')).AwayCard)
 
 export function HomeCard() {
   const registration = useOperation(getMyFloating, {}).data?.registration ?? null

@@ -22,6 +22,7 @@ import {
   type Pack,
   type PackFile,
 } from './store.ts'
+import { sendHttpRequest } from '../../../shared/request.ts'
 
 export interface Download {
   state: 'FETCHING' | 'CUT' | 'PAUSED' | 'FAILED' | 'KEPT'
@@ -134,7 +135,7 @@ async function fetchFile(
   signal: AbortSignal,
   onProgress: (bytes: number) => void,
 ): Promise<void> {
-  const response = await fetch(buildApiUrl(getPartFile, { params: { packId, partId: part.id } }), {
+  const response = await sendHttpRequest(buildApiUrl(getPartFile, { params: { packId, partId: part.id } }), {
     headers: { ...callerHeaders(), ...(from === 0 ? {} : { range: `bytes=${from}-`, 'if-range': `"${part.sha256}"` }) },
     signal,
   })

@@ -14,6 +14,7 @@ import { Facts } from '../../ui/Facts.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
+import { StorageWarning } from '../install/StorageWarning.tsx'
 import { describeCommand } from './describeCommand.ts'
 import { hasUserInput, getCommandPage } from './kinds.ts'
 import { formatSyncTime } from './SyncStatusBar.tsx'
@@ -26,7 +27,7 @@ const cachedMonths = 13
 export function Outbox() {
   const t = useT()
   const { post } = useSession()
-  const { waiting, told, reached } = useSync()
+  const { waiting, told, reached, isRetrying } = useSync()
   return (
     <Page title={t('mobile.sync.title')} back="/me">
       <CacheStatus />
@@ -43,7 +44,8 @@ export function Outbox() {
                 </li>
               ))}
             </ul>
-            <p className="note">{t(reached ? 'mobile.sync.sendsItself' : 'mobile.sync.sendsLater')}</p>
+            <p className="note">{t(`mobile.sync.${reached ? (isRetrying ? 'sendsAgain' : 'sendsItself') : 'sendsLater'}`)}</p>
+            <StorageWarning />
             <button type="button" className="button outline wide" onClick={() => void sync()}>
               {t('mobile.sync.sendNow')}
             </button>

@@ -44,6 +44,7 @@ import {
   loadLastArea,
 } from './reportStore.ts'
 import { VillagePicker } from './VillagePicker.tsx'
+import { StorageWarning } from '../../portal/install/StorageWarning.tsx'
 
 /** Shows a report at the same URL from draft to result. A shared link carries the secret after `#`. */
 export function ReportPage({ id }: { id: string | undefined }) {
@@ -72,7 +73,9 @@ export function ReportPage({ id }: { id: string | undefined }) {
     <ReportMessagePage
       title={fleeting ? 'reports.fleeting' : 'reports.waits'}
       text={draft.place ? 'reports.waitsHow' : 'reports.waitsUnplaced'}
-    />
+    >
+      {!fleeting && <StorageWarning />}
+    </ReportMessagePage>
   ) : (
     <ReportForm draft={draft} />
   )

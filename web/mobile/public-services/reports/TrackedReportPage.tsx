@@ -1,5 +1,5 @@
 /** Tracking page for the user's report: handling unit, deadline, before and after photos, and the reporter's feedback. */
-import { useEffect, useState } from 'react'
+import { type PropsWithChildren, useEffect, useState } from 'react'
 import { useLocation } from 'wouter'
 import { numberInParts } from '#contract/core/cases'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
@@ -67,7 +67,7 @@ function ReportLinks() {
 }
 
 /** Page with a single status message. `title` and `text` are translation keys. */
-export function ReportMessagePage({ title, text }: { title: TranslationKey; text: TranslationKey }) {
+export function ReportMessagePage({ title, text, children }: PropsWithChildren<{ title: TranslationKey; text: TranslationKey }>) {
   const t = useT()
   return (
     <Page title={t('reports.title')} back="/">
@@ -75,6 +75,7 @@ export function ReportMessagePage({ title, text }: { title: TranslationKey; text
         <h2>{t(title)}</h2>
         <p>{t(text)}</p>
       </section>
+      {children}
       <ReportLinks />
     </Page>
   )

@@ -180,13 +180,6 @@ export async function saveReportItem(item: StoredItem): Promise<void> {
 
 export const deleteReportItem = (id: string): Promise<unknown> => write(id)
 
-/** Aborts a request after three minutes, so that it can be retried later. */
-function timeoutSignal(): AbortSignal {
-  const controller = new AbortController()
-  setTimeout(() => controller.abort(), 180_000)
-  return controller.signal
-}
-
 const uploadedFileIds = new Set<string>()
 
 /**
@@ -200,7 +193,7 @@ export async function sendWithFiles(shots: readonly ReportMedia[], send: (fileId
   } catch (error) {
     if ((error as Problem).code !== 'FILE_MISSING') throw error
     for (const { id, blob } of shots.filter((shot) => !uploadedFileIds.has(shot.id))) {
-      await call(putReportFile, { params: { fileId: id }, body: blob }, timeoutSignal())
+      await call(putReportFile, { params: { fileId: id }, body: blob })
       uploadedFileIds.add(id)
     }
     for (const id of fileIds) uploadedFileIds.delete(id)
@@ -213,7 +206,7 @@ export const reporterOf = ({ signed, name, phone }: ReportDraft) => ({ name: sig
 /** Returns the area if exactly one matches. With several matches, the user must choose. */
 async function findPlace(q = ''): Promise<Pick<SelectedArea, 'code'> | undefined> {
   if (q.trim() === '') return undefined
-  const { items } = await call(searchAreas, { query: { q: q.trim(), within: findRegion()?.served?.code, limit: 2 } }, timeoutSignal())
+  const { items } = await call(searchAreas, { query: { q: q.trim(), within: findRegion()?.served?.code, limit: 2 } })
   return items.length === 1 ? items[0] : undefined
 }
 
@@ -232,7 +225,7 @@ async function sendDraft(draft: ReportDraft): Promise<void> {
     helped,
   }
   await sendWithFiles(voice === undefined ? photos : [...photos, voice], (fileIds) =>
-    call(putReport, { params: { tokenId: id }, body: { ...body, fileIds } }, timeoutSignal()),
+    call(putReport, { params: { tokenId: id }, body: { ...body, fileIds } }),
   )
   await saveReportItem({ ...createReportToken(id, secret, category), owner: draft.owner, helped })
 }
@@ -253,18 +246,14 @@ async function sendWorkUpdate({
   if (owner !== loadLocal('account')) return
   const after = []
   for (const { id: fileId, blob } of step === 'fix' ? photos : []) {
-    const { name, mediaType } = await call(
-      putFile,
-      { params: { fileId }, query: { name: translate('reports.side.after') }, body: blob },
-      timeoutSignal(),
-    )
+    const { name, mediaType } = await call(putFile, { params: { fileId }, query: { name: translate('reports.side.after') }, body: blob })
     after.push({ fileId, name, mediaType })
   }
   const more = { fix: { after }, tell: {}, postpone: { until }, notOurs: { to }, doubt: {} }
   await call(
     takeStep,
     { params: { organisationId, caseId: id, entryId }, body: { step, answers: { note, ...more[step] }, seen } },
-    timeoutSignal(),
+    undefined,
     { post: postId },
   )
   await deleteReportItem(id)

@@ -4,7 +4,6 @@ import { Link, Redirect, useLocation, useSearch } from 'wouter'
 import type { CaseDetail } from '../../../shared/core/cases/caseAnswers.ts'
 import { entriesBesidePanel, findCasePanel } from '../../../shared/core/cases/casePanels.ts'
 import { useGuide } from '../../../shared/core/cases/useGuide.ts'
-import { newId } from '../../../shared/device.ts'
 import { ElectionPart, ElectionStep, isElection, isElectionStep } from '../../../shared/membership/elections/lazy.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import type { Answers } from '#procedures'
@@ -20,6 +19,7 @@ import { WishSummary } from '../partnerships/WishSummary.tsx'
 import { CaseStatusView } from './CaseStatusView.tsx'
 import { StepForm } from './StepForm.tsx'
 import { useCase } from './useCase.ts'
+import { requestId } from '../../../shared/requestId.ts'
 
 // These chunks may fail to load offline. Rating and voiding need a connection anyway, so render nothing.
 const OwnCaseRating = lazy(() =>
@@ -109,7 +109,10 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
   const atOnce = {
     ...caseState,
     // The error is shown beside the button.
-    take: (one: string) => void caseState.take(newId(), { step: one, answers: {}, seen: caseData?.entries.length ?? 0 }).catch(() => {}),
+    take: (one: string) =>
+      void caseState
+        .take(requestId(location.pathname, one, caseData?.entries.length), { step: one, answers: {}, seen: caseData?.entries.length ?? 0 })
+        .catch(() => {}),
   }
   // Text from the user's draft for a step that another user has taken in the meantime.
   const unsent =
@@ -186,7 +189,7 @@ function OptionalSteps({ whole, shown, stepAt }: OptionalStepsProps) {
   const [pendingStep, setPendingStep] = useState<CaseDetail['steps'][number]>()
   async function submitStep(step: string) {
     try {
-      await shown.take(newId(), { step, answers: {}, seen: whole.entries.length })
+      await shown.take(requestId(location.pathname, step, whole.entries.length), { step, answers: {}, seen: whole.entries.length })
       setPendingStep(undefined)
     } catch {
       // The error is shown in the dialog.

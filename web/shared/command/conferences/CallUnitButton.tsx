@@ -2,10 +2,10 @@
 import { Suspense, useState } from 'react'
 import { putConference } from '#contract/command/conferences'
 import { Room } from '../../core/rooms/lazy.ts'
-import { newId } from '../../device.ts'
 import { useAction } from '../../query.ts'
 import { Loading } from '../../states.tsx'
 import { useT } from './translations.ts'
+import { requestId } from '../../requestId.ts'
 
 interface CallUnitButtonProps {
   /** An agency or a party organisation. */
@@ -24,7 +24,10 @@ function UnitCall({ unitId, title, onStarted }: CallUnitButtonProps) {
   const [roomId, setRoomId] = useState<string>()
   const { run, busy, problem } = useAction(putConference)
   async function start() {
-    const started = await run({ params: { conferenceId: newId() }, body: { unitIds: [unitId], ...(title && { title }) } })
+    const started = await run({
+      params: { conferenceId: requestId('call', unitId, title) },
+      body: { unitIds: [unitId], ...(title && { title }) },
+    })
     setRoomId(started.roomId)
     onStarted?.(started.roomId)
   }

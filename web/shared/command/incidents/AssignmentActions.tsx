@@ -16,6 +16,7 @@ import { useT } from '../../i18n.ts'
 import { useAction } from '../../query.ts'
 import { type IncidentUi, toRequestBody, updateForm } from './forms.ts'
 import { ProblemText } from './InlineForm.tsx'
+import { requestId } from '../../requestId.ts'
 
 interface AssignmentActionsProps {
   incident: IncidentDetail
@@ -35,7 +36,8 @@ export function AssignmentActions({ incident, assignment, ui }: AssignmentAction
   )
   function startUpdate(kind: FieldUpdateKind) {
     const body = { kind, deviceAt: new Date().toISOString() }
-    if (kind === 'ACKNOWLEDGE' || kind === 'ARRIVE') update.run({ params: { assignmentId, entryId: newId() }, body }).catch(() => {})
+    if (kind === 'ACKNOWLEDGE' || kind === 'ARRIVE')
+      update.run({ params: { assignmentId, entryId: requestId(kind, assignmentId) }, body }).catch(() => {})
     else setForm(kind)
   }
   if (form !== undefined) return <UpdateForm kind={form} assignmentId={assignmentId} ui={ui} onClose={() => setForm(undefined)} />
@@ -67,7 +69,9 @@ export function AssignmentActions({ incident, assignment, ui }: AssignmentAction
             className="button outline small"
             disabled={step.busy}
             onClick={() =>
-              void step.run({ params: { incidentId: incident.id, entryId: newId() }, body: { kind, assignmentId } }).catch(() => {})
+              void step
+                .run({ params: { incidentId: incident.id, entryId: requestId(kind, assignmentId) }, body: { kind, assignmentId } })
+                .catch(() => {})
             }
           >
             {t(commandStepKinds.words[kind])}

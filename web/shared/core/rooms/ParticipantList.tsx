@@ -3,11 +3,11 @@ import { useState } from 'react'
 import { endRoom, putInvitation, putRemoval, revokeInvitation, roomParts } from '#contract/core/rooms'
 import { QrCodeImage } from '../../QrCodeImage.tsx'
 import { formatDateTime } from '../../dates.ts'
-import { newId } from '../../device.ts'
 import { useLanguage } from '../../i18n.ts'
 import type { RoomContext } from './seat.ts'
 import { formatSpans } from './spans.ts'
 import { useT } from './translations.ts'
+import { requestId } from '../../requestId.ts'
 
 export function ParticipantList({ here }: { here: RoomContext }) {
   const t = useT()
@@ -55,7 +55,7 @@ function Invitations({ here: { room, act } }: { here: RoomContext }) {
       <button
         type="button"
         className="button outline"
-        onClick={() => void act(putInvitation, { params: { invitationId: newId() }, body: {} })}
+        onClick={() => void act(putInvitation, { params: { invitationId: requestId(putInvitation.id, location.href) }, body: {} })}
       >
         {t('rooms.invite.make')}
       </button>

@@ -4,6 +4,7 @@
  */
 import { useEffect, useSyncExternalStore } from 'react'
 import { openTrust, type Trust } from '#pass'
+import { sendHttpRequest } from '../../request.ts'
 
 const trustUrl = '/pass/trust'
 const cacheName = 'pass trust'
@@ -57,7 +58,7 @@ export async function renewTrust(): Promise<void> {
   if (status.renewing || status.state === 'INSECURE') return
   setStatus({ renewing: true })
   try {
-    const response = await fetch(trustUrl, { cache: 'no-cache', headers: { accept: 'application/cbor' } })
+    const response = await sendHttpRequest(trustUrl, { cache: 'no-cache', headers: { accept: 'application/cbor' } })
     if (!response.ok) throw new Error(`${response.status}`)
     const responseCopy = response.clone()
     const trust = await openTrust(new Uint8Array(await response.arrayBuffer()))

@@ -5,7 +5,6 @@ import { deleteForm, exportReplies, putForm, putFormStatus } from '#contract/adm
 import type { QueryOf } from '#contract/operation'
 import { fillPath } from '../../../../shared/administration/forms/forms.ts'
 import { call, callForFile, type Problem } from '../../../../shared/client.ts'
-import { newId } from '../../../../shared/device.ts'
 import { useFileDownload } from '../../../../shared/download.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { QrCodeImage } from '../../../../shared/QrCodeImage.tsx'
@@ -16,6 +15,7 @@ import { FormError } from '../../../ui/field/FormError.tsx'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import { designerPath, maxTitleLength, type OfficeForm, useCreateForm, useFormParams } from '../officeForm.ts'
+import { requestId } from '../../../../shared/requestId.ts'
 
 /** What an office does with a form. Exports cover the replies that `query` selects. */
 export function FormActions({ form, query }: { form: OfficeForm; query: QueryOf<typeof exportReplies> }): ReactElement {
@@ -35,7 +35,9 @@ export function FormActions({ form, query }: { form: OfficeForm; query: QueryOf<
     toast(
       t('formDesigner.deleted'),
       () =>
-        void restoring.run({ params: { ...params, formId: newId() }, body: { design } }).catch(({ message }: Problem) => toast(message)),
+        void restoring
+          .run({ params: { ...params, formId: requestId('restore', params) }, body: { design } })
+          .catch(({ message }: Problem) => toast(message)),
     )
   })
   const download = useFileDownload((part: 'totals' | 'all') =>

@@ -15,7 +15,6 @@ import {
 import { reportingYear } from '#rules'
 import { DuplicateEntryMeter } from '../../../../shared/appraisal/assessments/assessed/DuplicateEntryMeter.tsx'
 import { call } from '../../../../shared/client.ts'
-import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
@@ -33,6 +32,7 @@ import { type SchemeInput, useSchemeFaults, type SchemeDetail } from './edit.ts'
 import { SchemeEditor } from './SchemeEditor.tsx'
 import { CommentsTab, EditionsTab, UnitsTab } from './tabs.tsx'
 import { SimulationResults } from './SimulationResults.tsx'
+import { requestId } from '../../../../shared/requestId.ts'
 import './scheme.css'
 
 const tabs = ['indicators', 'units', 'simulation', 'comments', 'editions'] as const
@@ -53,7 +53,7 @@ function NewAssessmentForm() {
   if (year === undefined) return <Button onClick={() => setWanted(availableYears[0])}>{t('schemes.begin.another')}</Button>
   const hasFormer = items.some((each) => each.year < year && each.state !== 'DRAFT' && each.state !== 'CONSULTING')
   const begin = (from: 'FORMER' | 'STANDARD') =>
-    void run({ params: { organisationId, assessmentId: newId() }, body: { year, from } }).then(
+    void run({ params: { organisationId, assessmentId: requestId('scheme', organisationId, year, from) }, body: { year, from } }).then(
       ({ assessment }) => address.set({ assessment: assessment.id, part: undefined }),
       () => {},
     )

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react'
 import { getAgency } from '#contract/directory/agencies'
 import { call } from '../../../../shared/client.ts'
-import { timeoutSignal } from '../../../../shared/offline/transport.ts'
+import { timeoutSignal } from '../../../../shared/request.ts'
 import { registerServiceWorker } from './offlineMode.ts'
 
 const heartbeatMilliseconds = 15_000

@@ -11,7 +11,9 @@ import { call, type Problem } from '../../../../shared/client.ts'
 import type { PendingCommand } from '../../../../shared/offline/syncProtocol.ts'
 import { subscribeToSyncState, getSyncState } from '../../../../shared/offline/syncState.ts'
 import { openAccountStore, sync } from '../../../../shared/offline/offline.ts'
-import { timeoutSignal, isRetryableProblem } from '../../../../shared/offline/transport.ts'
+import { chooseCommandOffset } from '../../../../shared/offline/clock.ts'
+import { isRetryableProblem } from '../../../../shared/offline/transport.ts'
+import { timeoutSignal } from '../../../../shared/request.ts'
 import type { EncryptedStore } from '../../../../shared/offline/encryptedStore.ts'
 import { prepareKey } from '../../../../shared/package/prepare.ts'
 import { findSigningKey } from '../../../../shared/package/store.ts'
@@ -109,11 +111,11 @@ async function syncWithNode(clerk: Clerk, store: EncryptedStore): Promise<NodeSt
   }
   const missingOnNode = () => getSyncState().waiting.filter(({ id }) => !idsOnNode.has(id))
   for (const command of missingOnNode()) {
-    const { reached, offsetMs } = getSyncState()
-    if (reached && Math.abs(Date.now() - Date.parse(command.deviceAt)) < pollMilliseconds) break
+    const offsetMs = chooseCommandOffset(command, getSyncState())
+    if (getSyncState().reached && Math.abs(Date.now() - Date.parse(command.deviceAt)) < pollMilliseconds) break
     const fileOf = async (fileId: string) => (idsOnNode.has(fileId) ? undefined : store.file(fileId))
     for await (const [parcelId, body] of parcelsOf({ ...command, offsetMs }, noteOf(command, clerk, slips), keys, fileOf)) {
-      await call(putParcel, { params: { ...params, parcelId }, body }, timeoutSignal())
+      await call(putParcel, { params: { ...params, parcelId }, body })
       idsOnNode.add(parcelId)
     }
   }

@@ -3,13 +3,13 @@ import { Button } from 'antd'
 import { useLocation } from 'wouter'
 import { putDraft } from '#contract/media/newsEditing'
 import { call } from '../../../../shared/client.ts'
-import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../../shared/query.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { Differences } from '../Differences.tsx'
 import { editorPath } from '../paths.ts'
 import { type Content, type DraftSession, isEditable, type SavedDraft } from './draftSession.ts'
+import { requestId } from '../../../../shared/requestId.ts'
 
 interface SaveConflictProps {
   session: DraftSession
@@ -41,7 +41,7 @@ export function SaveConflict({ session, mine, theirs, onReplaced }: SaveConflict
       <Differences organisationId={organisationId} before={theirs.content} after={mine} />
       <FormError problem={savingCopy.problem} />
       <div className="buttons">
-        <Button type="primary" loading={savingCopy.busy} onClick={() => void savingCopy.run(newId()).catch(() => {})}>
+        <Button type="primary" loading={savingCopy.busy} onClick={() => void savingCopy.run(requestId('copy', mine)).catch(() => {})}>
           {t('newsroom.conflict.keepBoth')}
         </Button>
         {isEditable(theirs) && <Button onClick={() => session.resolveConflict('mine')}>{t('newsroom.conflict.keepMine')}</Button>}

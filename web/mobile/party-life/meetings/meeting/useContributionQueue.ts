@@ -11,6 +11,7 @@ import type { GatheringPath } from './gathering.ts'
 import { deleteVoiceNote, listVoiceNotes, putVoiceNote, type VoiceNote } from './voiceNoteStore.ts'
 
 const retryMilliseconds = 15_000
+const sendingIds = new Set<string>()
 
 /**
  * Uploads the audio, then submits the contribution.
@@ -34,6 +35,9 @@ export function useContributionQueue({ organisationId, gatheringId }: GatheringP
     const all = await listVoiceNotes(owner, gatheringId)
     setWaiting(all)
     for (const note of all) {
+      // On a slow line, a second upload would delay the first.
+      if (sendingIds.has(note.id)) break
+      sendingIds.add(note.id)
       try {
         await sendNote(note)
         await deleteVoiceNote(note.id)
@@ -43,6 +47,8 @@ export function useContributionQueue({ organisationId, gatheringId }: GatheringP
       } catch (error) {
         setProblem(error instanceof Problem ? error : null)
         break
+      } finally {
+        sendingIds.delete(note.id)
       }
     }
   }, [owner, gatheringId, onSent])

@@ -8,6 +8,7 @@ import { mostActs } from '#contract/portal/packages'
 import { formatDateTime } from '../../../../shared/dates.ts'
 import { newId } from '../../../../shared/device.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { chooseCommandOffset } from '../../../../shared/offline/clock.ts'
 import { getSyncState } from '../../../../shared/offline/syncState.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
 import { splitIntoFrames, maxQrFrames, shortPackageId } from '../../../../shared/package/frames.ts'
@@ -28,9 +29,9 @@ import './carry.css'
 
 /** Creates a package from the queued commands that have no receipt yet, in order. */
 async function createPackage(key: SessionSigningKey, accountId: string, deliveredIds: ReadonlySet<string>): Promise<CreatedPackage> {
-  const { waiting, offsetMs } = getSyncState()
+  const { waiting } = getSyncState()
   const undelivered = waiting.filter((command) => !deliveredIds.has(command.id) && !addsPhotos(command))
-  const acts = undelivered.slice(0, mostActs).map((command) => ({ ...command, offsetMs }))
+  const acts = undelivered.slice(0, mostActs).map((command) => ({ ...command, offsetMs: chooseCommandOffset(command, getSyncState()) }))
   const { keyId, privateKey, platform } = key
   if (keyId === null || platform === null) throw new Error('this phone is not ready')
   const packageId = newId()

@@ -6,6 +6,7 @@ import { formatDate, formatDateTime } from '../../../dates.ts'
 import { newId } from '../../../device.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
 import { useAction, useOperation } from '../../../query.ts'
+import { requestId } from '../../../requestId.ts'
 import './translations.ts'
 
 export function SchemeCommentItem({ comment, children }: { comment: z.output<typeof SchemeComment>; children?: ReactNode }) {
@@ -67,7 +68,12 @@ export function UnitComments({ params }: { params: { organisationId: string; ses
         (draft === null ? (
           <div className="acts">
             {!hasSpoken && (
-              <button type="button" className="button" disabled={busy} onClick={() => void send(newId(), null)}>
+              <button
+                type="button"
+                className="button"
+                disabled={busy}
+                onClick={() => void send(requestId('no comment', location.href), null)}
+              >
                 {t('schemes.comments.none')}
               </button>
             )}

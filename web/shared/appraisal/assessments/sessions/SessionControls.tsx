@@ -3,11 +3,11 @@ import { useEffect, useRef, useState } from 'react'
 import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf } from '#contract/operation'
 import { putSessionItem, putSessionStep } from '#contract/appraisal/sessions'
-import { newId } from '../../../device.ts'
 import { type TranslationKey, useT } from '../../../i18n.ts'
 import { useAction } from '../../../query.ts'
 import { SessionErrorMessage } from './parts.tsx'
 import { type At, isLive, type Seated } from './translations.ts'
+import { requestId } from '../../../requestId.ts'
 
 type Kind = BodyOf<typeof putSessionStep>['kind']
 
@@ -16,7 +16,7 @@ export function SessionControls({ params, session }: { params: At; session: Seat
   const { run, busy, problem } = useAction(putSessionStep)
   const [isEnding, setEnding] = useState(false)
   const { state, leads } = session
-  const take = (kind: Kind) => () => void run({ params: { ...params, stepId: newId() }, body: { kind } }).catch(() => {})
+  const take = (kind: Kind) => () => void run({ params: { ...params, stepId: requestId(kind, params) }, body: { kind } }).catch(() => {})
   // Ignore the second click of a double click, which would hit the button that replaces this one.
   const button = (labelKey: TranslationKey, onClick: () => void, isPrimary = false) => (
     <button

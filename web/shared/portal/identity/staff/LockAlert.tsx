@@ -1,15 +1,15 @@
 /** Signals an alarm or a call on a locked page, without its content. */
 import { type ReactNode, useEffect, useState } from 'react'
-import { onResponseTiming } from '../../../client.ts'
 import { startRingtone } from '../../../core/rooms/ringtone.ts'
 import { useT } from '../../../i18n.ts'
 import { estimateClockOffset } from '../../../offline/clock.ts'
+import { onResponseTiming } from '../../../request.ts'
 import { useSession } from '../../../sessionContext.ts'
 
 /** How far the server's clock is ahead. The sync state knows this only on devices that work offline. */
 let offsetMilliseconds = 0
 onResponseTiming((timing) => {
-  offsetMilliseconds = (timing && estimateClockOffset(timing)) ?? offsetMilliseconds
+  offsetMilliseconds = (timing && estimateClockOffset(timing, offsetMilliseconds)) ?? offsetMilliseconds
 })
 
 /**

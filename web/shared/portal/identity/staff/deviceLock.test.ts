@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { StaffSignInStep } from '#contract/portal/identity'
 import { DeviceLock } from './deviceLock.ts'
 import { StepMonitor } from './stepMonitor.ts'
+import { apiResponse } from '../../../../test/apiResponse.ts'
 import './translations.ts'
 
 const pin = '739184'
@@ -59,7 +60,7 @@ test('turning the policy off removes the lock', () => {
 })
 
 test.each([
-  ['has not locked yet', () => Promise.resolve(Response.json(userAt(null)))],
+  ['has not locked yet', () => Promise.resolve(apiResponse(userAt(null)))],
   ['is unreachable', () => Promise.reject(new TypeError('offline'))],
 ])('the page locks on time if the server %s', async (_, respond) => {
   vi.useFakeTimers({ toFake: ['Date', 'setInterval', 'clearInterval'] })

@@ -2,7 +2,7 @@
 import { me, type StaffSignInStep } from '#contract/portal/identity'
 import { postponeLock } from '#contract/portal/secondFactors'
 import { call, onStaffSignInNeeded, Problem } from '../../../client.ts'
-import { timeoutSignal } from '../../../offline/transport.ts'
+import { timeoutSignal } from '../../../request.ts'
 import type { Me } from '../../../sessionContext.ts'
 import { isInPassiveUse } from '../passiveUse.ts'
 import type { DeviceLock } from './deviceLock.ts'

@@ -1,0 +1,5 @@
+import { apiHeader } from '#contract/node'
+
+/** A JSON response that pages accept as the platform's. */
+export const apiResponse = (body: unknown, status = 200): Response =>
+  Response.json(body, { status, headers: { [apiHeader]: 'same-origin', 'cache-control': 'no-store' } })
