@@ -132,7 +132,11 @@ export const putCourseDocument = operation({
   query: z.strictObject({ name: line(120) }),
   bodyType: 'bytes',
   bodyLimit: documentLimits.megabytes * 1024 * 1024,
-  returns: z.object({ fileId: Id, pageCount: z.int() }),
+  returns: z.object({
+    fileId: Id,
+    pageCount: z.int(),
+    incompletePages: z.array(z.int()).describe('Numbers, from 1, of the pages that are blank or could not be drawn in full'),
+  }),
   fails: ['ID_TAKEN', 'QUOTA_FULL', 'FILE_TYPE_REFUSED', 'FILE_NOT_READABLE'],
 })
 

@@ -60,7 +60,16 @@ export const Part = z.object({
   assetId: Id.nullable(),
   questions: z.array(QuizQuestion),
   /** An article's pictures and files, or the pages of a document with their text. `getPartFile` takes their ids as `partId`. */
-  attachments: z.array(z.object({ id: Id, mediaType: z.string(), bytes: z.int(), sha256: z.string(), text: z.string() })),
+  attachments: z.array(
+    z.object({
+      id: Id,
+      mediaType: z.string(),
+      bytes: z.int(),
+      sha256: z.string(),
+      text: z.string(),
+      isIncomplete: z.boolean().optional().describe('The page is blank or could not be drawn in full; its picture says so'),
+    }),
+  ),
   captions: z.array(Captions),
 })
 export type Part = z.output<typeof Part>

@@ -121,6 +121,15 @@ test('a PDF becomes a picture and a text per page, and a damaged one is refused'
   expect(await town.refusal(courses.putCourseDocument, upload(Buffer.from('text')))).toMatchObject({ code: 'FILE_TYPE_REFUSED' })
 })
 
+test('the author of a document learns which pages may be incomplete, also from a repeated upload', async () => {
+  const pdf = new PdfKit().text('Title page').addPage()
+  pdf.end()
+  const upload = { params: { organisationId, fileId: randomUUID() }, query: { name: '课件.pdf' }, body: await buffer(pdf) }
+  const expected = { fileId: upload.params.fileId, pageCount: 2, incompletePages: [2] }
+  expect(await town.call(courses.putCourseDocument, upload)).toEqual(expected)
+  expect(await town.call(courses.putCourseDocument, upload)).toEqual(expected)
+})
+
 test('the editors’ cover is the first picture of the latest content, and never another attachment', async () => {
   const [fileId, name] = [randomUUID(), '名单.xlsx']
   await town.call(putFile, { params: { fileId }, query: { name, allow: 'office' }, body: createZipWithParts('xl/workbook.xml') })

@@ -102,12 +102,14 @@ const acceptedTypes = {
 function FileField({ organisationId, kind, part, error, onChange }: PartFieldsProps & { kind: keyof typeof acceptedTypes }): ReactElement {
   const t = useT()
   const [name, setName] = useState('')
+  const [incompletePages, setIncompletePages] = useState<number[]>([])
   const uploading = useAsyncAction(async (file: File) => {
     const [fileId, query] = [newId(), { name: file.name.slice(-120) }]
-    await (kind === 'BOOKLET' && !file.type.startsWith('image/')
+    const stored = await (kind === 'BOOKLET' && !file.type.startsWith('image/')
       ? call(putCourseDocument, { params: { organisationId, fileId }, query, body: file })
       : call(putFile, { params: { fileId }, query, body: file }))
     setName(query.name)
+    setIncompletePages('incompletePages' in stored ? stored.incompletePages : [])
     onChange({ fileId, assetId: null })
   })
   return (
@@ -123,6 +125,11 @@ function FileField({ organisationId, kind, part, error, onChange }: PartFieldsPr
       <p role="status" className="ok">
         {uploading.busy ? t('console.study.sending') : part.fileId === null || part.assetId ? '' : t('console.study.fileKept', { name })}
       </p>
+      {incompletePages.length > 0 && !uploading.busy && (
+        <p className="bad" role="alert">
+          {t('console.study.incompletePages', { pages: incompletePages.join(', ') })}
+        </p>
+      )}
       <FormError problem={uploading.problem} />
       {kind !== 'BOOKLET' && (
         <RecordingField

@@ -1,6 +1,8 @@
 /** Stores an uploaded PDF, Word file or presentation as a PDF with a picture of each page. */
 import { hash, randomUUID } from 'node:crypto'
 import { Readable } from 'node:stream'
+import type { ReturnsOf } from '#contract/operation'
+import type { putCourseDocument } from '#contract/party-life/courses'
 import type { Part } from '#contract/party-life/study'
 import {
   type Context,
@@ -22,17 +24,30 @@ function toPdf(bytes: Buffer): Promise<Buffer> {
 
 /** Renders a PDF's pages to the storage. @returns a function that records them in a transaction */
 export async function preparePages({ files }: Services, pdf: Buffer): Promise<(ctx: Context) => Promise<Part['attachments']>> {
-  const pages: { file: Awaited<ReturnType<typeof files.make>>; text: string }[] = []
-  for (const [n, { picture, text }] of (await renderPages(pdf)).entries())
+  const pages: { file: Awaited<ReturnType<typeof files.make>>; text: string; isIncomplete: boolean }[] = []
+  for (const [n, { picture, ...page }] of (await renderPages(pdf)).entries())
     pages.push({
-      text,
+      ...page,
       file: await files.make({ id: randomUUID(), name: `${n + 1}.webp`, mediaType: 'image/webp' }, Readable.from([picture])),
     })
   return async (ctx) => {
     for (const { file } of pages) await files.keepMade(ctx, file)
-    return pages.map(({ file: { id, mediaType, bytes, sha256 }, text }) => ({ id, mediaType, bytes, sha256, text }))
+    return pages.map(({ file: { id, mediaType, bytes, sha256 }, text, isIncomplete }) => ({
+      id,
+      mediaType,
+      bytes,
+      sha256,
+      text,
+      ...(isIncomplete && { isIncomplete }),
+    }))
   }
 }
+
+const describeDocument = (fileId: string, pages: Part['attachments']): ReturnsOf<typeof putCourseDocument> => ({
+  fileId,
+  pageCount: pages.length,
+  incompletePages: pages.flatMap(({ isIncomplete }, n) => (isIncomplete === true ? [n + 1] : [])),
+})
 
 /**
  * Converts and stores an upload. Idempotent.
@@ -43,16 +58,14 @@ export async function putDocument(
   services: Services,
   { fileId, name }: { fileId: string; name: string },
   content: unknown,
-): Promise<{ fileId: string; pageCount: number }> {
+): Promise<ReturnsOf<typeof putCourseDocument>> {
   const upload = Buffer.isBuffer(content) ? content : Buffer.alloc(0)
   const source = hash('sha256', upload, 'buffer')
   const findStored = async (ctx: Context) => {
     if ((await services.files.find(ctx, fileId, { source, bytes: upload.length })) === undefined) return undefined
-    const stored = await ctx.find(
-      sql<{ pageCount: number }>`select jsonb_array_length(pages) as page_count from study.document where file_id = ${fileId}`,
-    )
+    const stored = await ctx.find(sql<{ pages: Part['attachments'] }>`select pages from study.document where file_id = ${fileId}`)
     if (stored === undefined) throw new DomainError('ID_TAKEN')
-    return { fileId, ...stored }
+    return describeDocument(fileId, stored.pages)
   }
   const repeated = await within(findStored)
   if (repeated !== undefined) return repeated
@@ -65,7 +78,7 @@ export async function putDocument(
     await services.files.put(ctx, fileId, name.replace(/\.\w+$/, '.pdf'), { ...prepared, source })
     const pages = await recordPages(ctx)
     await ctx.query(insert('study.document', { fileId, pages }))
-    return { fileId, pageCount: pages.length }
+    return describeDocument(fileId, pages)
   })
 }
 
