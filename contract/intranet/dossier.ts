@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { Cadre, deciding, ForPurpose, keeping, ofCadre, reading } from './cadres.ts'
 import { operation } from '../operation.ts'
+import { uploadLimits } from '../portal/files.ts'
 import { factKinds, levels } from './personnel.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Done, Id, idParams, line, Month, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
@@ -47,7 +48,7 @@ export const formFormats = vocabulary({
   lrmx: { zh: '.lrmx 文件', en: '.lrmx' },
 })
 
-const picture = { bodyType: 'bytes', bodyLimit: 20 * 1024 * 1024 } as const
+const picture = { bodyType: 'bytes', bodyLimit: uploadLimits.pictureMegabytes * 1024 * 1024 } as const
 
 export const listCadres = operation({
   id: 'cadres.listCadres',

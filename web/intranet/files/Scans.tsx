@@ -11,6 +11,8 @@ import type { ArchivePaper } from './PaperForm.tsx'
 import { FilePickerButton, type CadreFileParams } from './formParts.tsx'
 
 const maxConcurrentUploads = 2
+/** The server holds 50 MB of one user's concurrent uploads, so larger scans go one by one. */
+const maxConcurrentFileBytes = 25 * 1024 ** 2
 
 /** Draws the watermark into the image itself, so that it shows in both themes and on saved or printed copies. Returns a data URL. */
 async function addWatermark(file: File, watermark: string): Promise<string> {
@@ -76,7 +78,8 @@ export function Scans({
         setSending((now) => now && { ...now, done: now.done + 1 })
       }
     }
-    await Promise.all(Array.from({ length: maxConcurrentUploads }, work))
+    const concurrency = files.some(({ size }) => size > maxConcurrentFileBytes) ? 1 : maxConcurrentUploads
+    await Promise.all(Array.from({ length: concurrency }, work))
     setSending(undefined)
     await queries.invalidateQueries()
   }
