@@ -1,41 +1,31 @@
 /** Fetches a film in parts, so that a download continues after a lost connection or a power cut. */
 import { downloadFilm, listFilmCaptions } from '#contract/media/terminals'
 import { buildApiUrl, call, Problem } from '../shared/client.ts'
+import { sendHttpRequest } from '../shared/request.ts'
 import { type Database, deleteFile, type Film, partsOf, readFile } from './storage.ts'
 
 export const partBytes = 2 * 1024 * 1024
-/** Enough for a part at 100 kbit/s. */
-const timeoutSeconds = 180
 /** The browser can only hash a file that is in memory. */
 const maxHashedBytes = 128 * 1024 * 1024
 
-/** Aborts after the time limit, because a request on a dead line may never end. */
-export function timeoutSignal(seconds = timeoutSeconds): AbortSignal {
-  const controller = new AbortController()
-  setTimeout(() => controller.abort(), seconds * 1000)
-  return controller.signal
-}
-
 /** Whether the error only means that the server cannot be reached now. */
 export const isUnreachable = (error: unknown): boolean =>
-  (error as Error).name === 'AbortError' || (error instanceof Problem && (error.code === 'OFFLINE' || [429, 503].includes(error.status)))
+  error instanceof Problem && (error.code === 'OFFLINE' || [429, 503].includes(error.status))
 
 async function fetchPart(secret: string, film: Film, first: number): Promise<Blob> {
   const last = Math.min(first + partBytes, film.bytes) - 1
   const unreachable = (): never => {
     throw new Problem('OFFLINE', 0, '')
   }
-  const response = await fetch(buildApiUrl(downloadFilm, { params: { filmId: film.id } }), {
+  const response = await sendHttpRequest(buildApiUrl(downloadFilm, { params: { filmId: film.id } }), {
     headers: { 'x-secret': secret, range: `bytes=${first}-${last}`, 'if-range': `"${film.sha256}"` },
     credentials: 'omit',
     cache: 'no-store',
-    signal: timeoutSignal(),
   }).catch(unreachable)
   if (response.status !== 206) {
     await response.body?.cancel()
-    // 502 and 504 come from a proxy whose server is down, and a web page from a gateway that blocks the line.
-    const isForeignPage = response.ok && response.headers.get('content-type')?.startsWith('text/html') === true
-    throw new Problem(isForeignPage || [502, 504].includes(response.status) ? 'OFFLINE' : 'DOWNLOAD', response.status, '')
+    // 502 and 504 come from a proxy whose server is down.
+    throw new Problem([502, 504].includes(response.status) ? 'OFFLINE' : 'DOWNLOAD', response.status, '')
   }
   return new Blob([await response.arrayBuffer().catch(unreachable)])
 }
@@ -67,7 +57,7 @@ export async function downloadNextPart(db: Database, secret: string, film: Film)
 }
 
 async function storeCaptions(db: Database, secret: string, { id, sha256, captionsVersion }: Film): Promise<void> {
-  const { items: captions } = await call(listFilmCaptions, { params: { filmId: id }, secret }, timeoutSignal())
+  const { items: captions } = await call(listFilmCaptions, { params: { filmId: id }, secret })
   // A playback fault may have deleted the file meanwhile.
   if ((await db.count('parts', partsOf({ id, sha256 }))) > 0) await db.put('films', { id, sha256, captions, captionsVersion })
 }

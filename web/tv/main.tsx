@@ -8,6 +8,7 @@ import { AppErrorBoundary } from '../shared/AppErrorBoundary.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import { initTranslations } from '../shared/i18n.ts'
 import zhTv from '../shared/media/terminals/i18n/tv.zh.json'
+import { registerServiceWorker } from '../shared/worker/register.ts'
 import { moveFocusWithArrows } from './remote.ts'
 import { Terminal } from './terminal.ts'
 import { Tv } from './Tv.tsx'
@@ -36,7 +37,7 @@ void start()
 
 // Browsers offer both only over HTTPS: starting without a network, and keeping the films when the disk fills up.
 if (window.isSecureContext) {
-  void navigator.serviceWorker.register('/tv-sw.js', { scope: '/tv' }).catch(() => {})
+  void registerServiceWorker('/tv-sw.js', '/tv')
   void navigator.storage.persist()
 }
 

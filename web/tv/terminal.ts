@@ -3,7 +3,7 @@ import { heartbeatSeconds, listTerminalBroadcasts, maxPlaysPerReport, reportStat
 import { call, Problem } from '../shared/client.ts'
 import { newDisplaySecret } from '../shared/displaySecret.ts'
 import { type Broadcast, secondsUntilNextPoll } from './broadcasts.ts'
-import { downloadNextPart, isUnreachable, refreshCaptions, timeoutSignal } from './download.ts'
+import { downloadNextPart, isUnreachable, refreshCaptions } from './download.ts'
 import { isLicensed, listShowings } from './schedule.ts'
 import { type Database, deleteFile, type Fault, type Film, listFiles, openDatabase, type Play, type Settings } from './storage.ts'
 
@@ -24,7 +24,6 @@ const pairingPollSeconds = 3
 const reconnectSeconds = 30
 /** Without a reply for this long the terminal shows that it is offline. A later reply still counts. */
 const replySeconds = 8
-const pollTimeoutSeconds = 30
 /** A failed download is not repeated sooner, because it may fetch the whole file each time. */
 const retryMilliseconds = 3_600_000
 
@@ -113,7 +112,7 @@ export class Terminal {
     if (this.#state.lineup === null || this.#isPolling || performance.now() < this.#pollDue) return
     this.#isPolling = true
     try {
-      const request = call(listTerminalBroadcasts, { secret: this.#state.secret }, timeoutSignal(pollTimeoutSeconds))
+      const request = call(listTerminalBroadcasts, { secret: this.#state.secret })
       this.#set({ broadcasts: (await this.#awaitReply(request, 'items')).items })
     } catch (error) {
       // The next report makes the terminal forget everything.
@@ -204,7 +203,7 @@ export class Terminal {
   }
 
   async #isPaired(): Promise<boolean> {
-    const { code } = await this.#awaitReply(call(requestPairingCode, { secret: this.#state.secret }, timeoutSignal()), 'code')
+    const { code } = await this.#awaitReply(call(requestPairingCode, { secret: this.#state.secret }), 'code')
     this.#set({ code })
     return code === null
   }
@@ -229,7 +228,7 @@ export class Terminal {
       fault: playbackFault ?? missing.map(({ id }) => downloadFaults[id]).find(Boolean) ?? null,
       plays,
     }
-    const answer = await this.#awaitReply(call(reportStatus, { secret, body }, timeoutSignal()), 'lineup')
+    const answer = await this.#awaitReply(call(reportStatus, { secret, body }), 'lineup')
     const lastContact = Date.parse(answer.now)
     await this.#save({ lineup: answer.lineup ?? lineup, clock: { lastContact, ahead: lastContact - Date.now() } })
     // A play that has grown in the meantime is sent again.

@@ -5,6 +5,7 @@ import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { sortByUrgency, getNextStepKey, getNextStepValues, type Registration } from './model.ts'
 import { PassCertificate } from './pass/PassCertificate.tsx'
+import './translations.ts'
 
 export function AwayCard({ registration }: { registration: Registration }) {
   const t = useT()

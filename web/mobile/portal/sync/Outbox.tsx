@@ -44,7 +44,9 @@ export function Outbox() {
                 </li>
               ))}
             </ul>
-            <p className="note">{t(`mobile.sync.${reached ? (isRetrying ? 'sendsAgain' : 'sendsItself') : 'sendsLater'}`)}</p>
+            <p className="note">
+              {t(reached ? (isRetrying ? 'mobile.sync.sendsAgain' : 'mobile.sync.sendsItself') : 'mobile.sync.sendsLater')}
+            </p>
             <StorageWarning />
             <button type="button" className="button outline wide" onClick={() => void sync()}>
               {t('mobile.sync.sendNow')}

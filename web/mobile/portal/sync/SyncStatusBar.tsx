@@ -19,12 +19,12 @@ export function SyncStatusBar() {
   useOfflineSync()
   const { waiting, told, asOf, reached, isRetrying, isPersistent, tight } = useSync()
   const age = asOf === null ? t('mobile.sync.never') : t('mobile.sync.asOf', { time: formatSyncTime(asOf, language, t) })
-  const progress = reached ? (isRetrying ? 'retrying' : 'sending') : 'waiting'
+  const progress = reached ? (isRetrying ? 'mobile.sync.retrying' : 'mobile.sync.sending') : 'mobile.sync.waiting'
   const messages = [
-    ...(waiting.length > 0 ? [t(`mobile.sync.${progress}`, { count: waiting.length })] : []),
+    ...(waiting.length > 0 ? [t(progress, { count: waiting.length })] : []),
     ...(reached ? [] : waiting.length > 0 ? (asOf === null ? [] : [age]) : [t('mobile.sync.away'), age]),
     ...(told.length > 0 ? [t('mobile.sync.toRead', { count: told.length })] : []),
-    ...(waiting.length > 0 && progress !== 'sending' && !isPersistent ? [t('mobile.sync.mayBeCleared')] : []),
+    ...(waiting.length > 0 && (!reached || isRetrying) && !isPersistent ? [t('mobile.sync.mayBeCleared')] : []),
     ...(tight ? [t('mobile.sync.tight')] : []),
   ]
   if (messages.length === 0) return null
