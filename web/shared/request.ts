@@ -60,8 +60,8 @@ export class ForeignResponseError extends Error {}
 export async function sendHttpRequest(url: string, { idleTimeout, ...options }: RequestOptions = {}): Promise<Response> {
   const key = `${options.method} ${url}`
   const extended = extendedTimeouts.get(key)
-  // The longer timeout must not be spent on a line that is still down.
-  if (extended !== undefined && !(await isReachable())) throw new TypeError('unreachable')
+  // The longer timeout must not be spent on a dead line. An error shows life too: a station node sends one while the platform is away.
+  if (extended !== undefined && (await checkHealth()) === undefined) throw new TypeError('unreachable')
   const timeout = extended ?? idleTimeout ?? idleTimeouts.default
   const controller = new AbortController()
   const abort = (): void => controller.abort()
@@ -167,13 +167,16 @@ async function upload(
 
 const healthPath = '/health'
 
-/** Asks whether the platform answers, because devices often misreport their network. The answer also updates the clock offset. */
-export async function isReachable(): Promise<boolean> {
+/** @returns undefined if no response arrives, or a gateway's page */
+async function checkHealth(): Promise<Response | undefined> {
   try {
     const response = await sendHttpRequest(healthPath, { cache: 'no-store', credentials: 'omit', idleTimeout: idleTimeouts.background })
     await response.text()
-    return response.ok
+    return response
   } catch {
-    return false
+    return undefined
   }
 }
+
+/** Asks whether the platform answers, because devices often misreport their network. The answer also updates the clock offset. */
+export const isReachable = async (): Promise<boolean> => (await checkHealth())?.ok === true

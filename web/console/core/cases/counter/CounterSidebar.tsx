@@ -5,6 +5,7 @@
 import type { KeyboardEvent } from 'react'
 import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useSync } from '../../../../shared/offline/useSync.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { OtherCounters } from './OtherCounters.tsx'
 import { useStationNode } from './node.ts'
@@ -27,6 +28,7 @@ export function CounterSidebar({ desk, onTaken }: { desk: CounterState; onTaken:
   const language = useLanguage()
   const { reached, left, taken, store } = desk
   const node = useStationNode()
+  const { isPersistent } = useSync()
   const count = (stands: TrackedSlip['stands']) => taken.filter((one) => one.stands === stands).length
   return (
     <aside className={`card counter-taken${node === undefined ? '' : ' shared'}`} aria-label={t('counter.here')}>
@@ -38,6 +40,7 @@ export function CounterSidebar({ desk, onTaken }: { desk: CounterState; onTaken:
         {[
           count('refused') > 0 && t('counter.refused', { count: count('refused') }),
           count('waiting') > 0 && t('counter.waiting', { count: count('waiting') }),
+          count('waiting') > 0 && !reached && !isPersistent && node?.stands !== 'kept' && t('counter.mayBeCleared'),
           node !== undefined && t(`counter.node.${node.stands}`),
           left !== undefined && t(left === 0 ? 'counter.noneLeft' : 'counter.left', { count: left }),
           store === null || !('serviceWorker' in navigator)

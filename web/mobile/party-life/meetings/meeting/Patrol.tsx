@@ -19,6 +19,7 @@ import { type Gathering, type GatheringPath, gatheringHref } from './gathering.t
 import { useContributionQueue } from './useContributionQueue.ts'
 import { useVoice } from './useVoice.ts'
 import { WithGathering } from './WithGathering.tsx'
+import { StorageWarning } from '../../../portal/install/StorageWarning.tsx'
 
 export function Patrol(path: GatheringPath) {
   const t = useT()
@@ -168,6 +169,7 @@ function ContributionForm({ gathering, owner }: { gathering: Gathering; owner: s
           )}
         </p>
       )}
+      {notes.waiting.length > 0 && notes.problem !== null && <StorageWarning />}
       <p className="note">{t('mobile.way.hint')}</p>
     </section>
   )
