@@ -13,18 +13,20 @@ export function ParticipantList({ here }: { here: RoomContext }) {
   const t = useT()
   const { room, me, live, act } = here
   const isHost = me.part === 'HOST'
-  const people = room.people.filter(({ spans, here: isHere }) => isHere || spans.length > 0)
+  const hasNoMedia = (seatId: string) => (seatId === me.seatId ? live.hasNoMedia : live.withoutMedia.some(({ key }) => key === seatId))
+  const people = room.people.filter(({ seatId, spans, here: isHere }) => isHere || spans.length > 0 || hasNoMedia(seatId))
   return (
     <section aria-label={t('rooms.roster')}>
       <ul className="room-people">
         {people.map(({ seatId, name, part, removed, spans }) => {
           const connected = live.people.find(({ key }) => key === seatId)
+          const absence = hasNoMedia(seatId) ? t('rooms.noMedia.title') : connected === undefined && t('rooms.gone')
           return (
             <li key={seatId}>
               <span>
                 {name} {part !== 'MEMBER' && <span className="tag">{t(roomParts.words[part])}</span>}{' '}
                 {connected?.signs['hand'] === true && <b className="wait">{t('rooms.hand')}</b>}
-                <small>{[connected === undefined && t('rooms.gone'), formatSpans(spans)].filter(Boolean).join(' · ')}</small>
+                <small>{[absence, formatSpans(spans)].filter(Boolean).join(' · ')}</small>
               </span>
               {isHost && part !== 'HOST' && (
                 <button
