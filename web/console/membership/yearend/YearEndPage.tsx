@@ -7,6 +7,7 @@ import { putYearEndReminders, type YearEndStep, yearEndSteps } from '#contract/m
 import { formatDate, formatDateTime, formatMonthDay, dayOf } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { usePrintArea } from '../../../shared/print.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -122,10 +123,12 @@ export function YearEndPage({ organisation }: { organisation: Organisation }): R
     },
     { key: 'action', title: t('yearEnd.action'), cell: renderAction, exportAs: {} },
   ]
+  // Without the page's heading, which would fill a portrait sheet before the landscape ones.
+  const [areaRef] = usePrintArea()
   const canRemind = rows.some((row) => row.canRemind)
   const sum = rows.at(-1)
   return (
-    <div className="page year-end">
+    <div ref={areaRef} className="page year-end">
       <ListToolbar
         request={quick}
         filters={filters}
