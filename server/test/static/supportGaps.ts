@@ -5,6 +5,7 @@ import { minBrowserVersions } from '../../../web/browsers.ts'
 const browsers = [
   ['chrome', minBrowserVersions.chrome],
   ['safari_ios', minBrowserVersions.safari],
+  ['firefox', minBrowserVersions.firefox],
 ] as const
 
 /**
