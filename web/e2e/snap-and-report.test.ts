@@ -289,3 +289,41 @@ test('three co-building units solve a hard case after a whistle (吹哨报到)',
 test('co-building, topics and volunteering are reachable from search and navigation', { timeout: 360_000 }, () =>
   expect(checkCommunityNavigation(site)).resolves.toBeUndefined(),
 )
+
+test('a report that an earlier release queued with its photo as a Blob is sent', async () => {
+  const phone = await site.open('/')
+  const draft = {
+    id: crypto.randomUUID(),
+    kind: 'draft',
+    owner: null,
+    at: new Date().toISOString(),
+    waits: true,
+    secret: 'a'.repeat(26),
+    what: '消防通道被堵了',
+    spot: [101.516, 25.056],
+    address: '',
+    signed: 'anonymous',
+    name: '',
+    phone: '',
+    helped: false,
+  }
+  const { buffer } = await createPhoto(3, false)
+  await phone.evaluate(
+    ([stored, id, bytes]) =>
+      new Promise<void>((resolve) => {
+        const photos = [{ id, blob: new Blob([new Uint8Array(bytes)], { type: 'image/jpeg' }) }]
+        const opening = indexedDB.open('yigongli.reports', 1)
+        opening.addEventListener('upgradeneeded', () => void opening.result.createObjectStore('thing', { keyPath: 'id' }))
+        opening.addEventListener('success', () => {
+          const transaction = opening.result.transaction('thing', 'readwrite')
+          transaction.objectStore('thing').put({ ...stored, photos })
+          transaction.addEventListener('complete', () => resolve())
+        })
+      }),
+    [draft, crypto.randomUUID(), [...buffer]] as const,
+  )
+  await phone.goto(`${site.url}/snap/${draft.id}`)
+  await phone.getByRole('heading', { name: '已提交，待受理' }).waitFor()
+  const photo = phone.locator('main img').first()
+  await expect.poll(() => photo.evaluate(({ naturalWidth }: HTMLImageElement) => naturalWidth)).toBe(800)
+})

@@ -41,7 +41,7 @@ function useStoredHall(hallId: string): { stored: StoredHall | undefined; status
     // Browsers offer both only over HTTPS: starting without a network, and keeping the files when the disk fills up.
     if (window.isSecureContext) {
       void registerServiceWorker('/exhibition-sw.js', '/exhibition')
-      void navigator.storage.persist()
+      void navigator.storage?.persist()
     }
     return repeat(async () => {
       setStored(await loadHall(hallId))

@@ -2,6 +2,7 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import { getHall, getHallFile, type Hall } from '#contract/education/exhibition'
 import { call, callForFile, Problem } from '../shared/client.ts'
+import { putLargeBlob, type StoredBlob, toFile } from '../shared/storedBlob.ts'
 
 /** Returns the address of a hall's picture or recording. A kiosk ignores `size`. */
 export type FileUrlOf = (fileId: string, size?: 'small' | 'medium') => string
@@ -9,7 +10,7 @@ export type FileUrlOf = (fileId: string, size?: 'small' | 'medium') => string
 interface Schema extends DBSchema {
   halls: { key: string; value: Hall }
   /** By SHA-256. */
-  files: { key: string; value: Blob }
+  files: { key: string; value: StoredBlob }
 }
 
 let opened: Promise<IDBPDatabase<Schema>> | undefined
@@ -36,8 +37,8 @@ export async function loadHall(hallId: string): Promise<StoredHall | undefined> 
   const hall = await db.get('halls', hallId)
   if (hall === undefined) return undefined
   for (const { sha256 } of hall.files) {
-    const blob = urls.has(sha256) ? undefined : await db.get('files', sha256)
-    if (blob !== undefined) urls.set(sha256, URL.createObjectURL(blob))
+    const stored = urls.has(sha256) ? undefined : await db.get('files', sha256)
+    if (stored !== undefined) urls.set(sha256, URL.createObjectURL(toFile(stored)))
   }
   return { hall, urlOf: (fileId) => urls.get(hall.files.find(({ id }) => id === fileId)?.sha256 ?? '') ?? '' }
 }
@@ -54,8 +55,10 @@ export async function updateHall(hallId: string, onProgress: (share: number) => 
     const total = hall.files.reduce((sum, { bytes }) => sum + bytes, 0)
     let done = 0
     for (const { id: fileId, sha256, bytes } of hall.files) {
-      if ((await db.count('files', sha256)) === 0)
-        await db.put('files', await callForFile(getHallFile, { params: { hallId, fileId }, query: {} }), sha256)
+      if ((await db.count('files', sha256)) === 0) {
+        const file = await callForFile(getHallFile, { params: { hallId, fileId }, query: {} })
+        await putLargeBlob(file, (stored) => db.put('files', stored, sha256))
+      }
       done += bytes
       onProgress(done / total)
     }

@@ -2,7 +2,7 @@
 import { downloadFilm, listFilmCaptions } from '#contract/media/terminals'
 import { buildApiUrl, call, Problem } from '../shared/client.ts'
 import { sendHttpRequest } from '../shared/request.ts'
-import { type Database, deleteFile, type Film, partsOf, readFile } from './storage.ts'
+import { type Database, deleteFile, type Film, partsOf, putPart, readFile } from './storage.ts'
 
 export const partBytes = 2 * 1024 * 1024
 /** The browser can only hash a file that is in memory. */
@@ -45,7 +45,7 @@ async function isIntact(file: Blob, { bytes, sha256 }: Film): Promise<boolean> {
  */
 export async function downloadNextPart(db: Database, secret: string, film: Film): Promise<number> {
   const index = await db.count('parts', partsOf(film))
-  if (index * partBytes < film.bytes) await db.put('parts', await fetchPart(secret, film, index * partBytes), [film.id, film.sha256, index])
+  if (index * partBytes < film.bytes) await putPart(db, film, index, await fetchPart(secret, film, index * partBytes))
   const share = ((index + 1) * partBytes) / film.bytes
   if (share < 1) return share
   if (!(await isIntact(await readFile(db, film), film))) {

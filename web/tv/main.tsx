@@ -38,7 +38,8 @@ void start()
 // Browsers offer both only over HTTPS: starting without a network, and keeping the films when the disk fills up.
 if (window.isSecureContext) {
   void registerServiceWorker('/tv-sw.js', '/tv')
-  void navigator.storage.persist()
+  // WebKitGTK has no `storage`.
+  void navigator.storage?.persist()
 }
 
 declare global {

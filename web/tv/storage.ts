@@ -2,6 +2,7 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import type { listFilmCaptions, reportStatus } from '#contract/media/terminals'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
+import { putLargeBlob, type StoredBlob, toFile } from '../shared/storedBlob.ts'
 
 export type Lineup = NonNullable<ReturnsOf<typeof reportStatus>['lineup']>
 export type Film = Lineup['films'][number]
@@ -22,7 +23,7 @@ export interface Settings {
 interface Schema extends DBSchema {
   settings: { key: 'settings'; value: Settings }
   /** The parts of each file, by film id, hash and position. */
-  parts: { key: [filmId: string, sha256: string, index: number]; value: Blob }
+  parts: { key: [filmId: string, sha256: string, index: number]; value: StoredBlob }
   /** The films that are complete and checked. */
   films: { key: string; value: { id: string; sha256: string; captions: Captions; captionsVersion?: string | undefined } }
   /** Plays that the server has not acknowledged. */
@@ -44,9 +45,13 @@ export const openDatabase = (): Promise<Database> =>
 export const partsOf = ({ id, sha256 }: Pick<Film, 'id' | 'sha256'>): IDBKeyRange =>
   IDBKeyRange.bound([id, sha256, 0], [id, sha256, Infinity])
 
-/** Joins the stored parts. The browser reads them from disk only when they are played. */
+/** @throws QuotaExceededError when the disk is full */
+export const putPart = (db: Database, { id, sha256 }: Film, index: number, part: Blob): Promise<void> =>
+  putLargeBlob(part, (stored) => db.put('parts', stored, [id, sha256, index]))
+
+/** Joins the stored parts. The browser reads Blobs from disk only when they are played. */
 export const readFile = async (db: Database, film: Film): Promise<Blob> =>
-  new Blob(await db.getAll('parts', partsOf(film)), { type: 'video/mp4' })
+  new Blob((await db.getAll('parts', partsOf(film))).map(toFile), { type: 'video/mp4' })
 
 export async function deleteFile(db: Database, film: Pick<Film, 'id' | 'sha256'>): Promise<void> {
   await db.delete('films', film.id)

@@ -5,6 +5,7 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import type { z } from 'zod'
 import type { Pack as PackShape } from '#contract/party-life/study'
+import { putLargeBlob, sizeOf, type StoredBlob, toFile } from '../../../shared/storedBlob.ts'
 
 export type Pack = z.output<typeof PackShape>
 /** A chapter's file, or one of its attachments. */
@@ -36,7 +37,7 @@ interface Chunk {
   /** Hash of the complete file. Chunks of another version are discarded. */
   sha256: string
   from: number
-  bytes: Blob
+  bytes: StoredBlob
 }
 
 interface StudySchema extends DBSchema {
@@ -84,7 +85,7 @@ export async function deleteStoredPack(accountId: string, packId: string): Promi
 /** Counts the contiguous stored bytes from the start of a part. Deletes chunks of another version. */
 export async function countStoredBytes(accountId: string, packId: string, part: PackFile): Promise<number> {
   const chunks = await listChunks(accountId, packId, part)
-  return chunks.reduce((sum, { bytes }) => sum + bytes.size, 0)
+  return chunks.reduce((sum, { bytes }) => sum + sizeOf(bytes), 0)
 }
 
 async function listChunks(accountId: string, packId: string, { id, sha256 }: PackFile): Promise<Chunk[]> {
@@ -99,20 +100,21 @@ async function listChunks(accountId: string, packId: string, { id, sha256 }: Pac
   for (const chunk of all.toSorted((a, b) => a.from - b.from)) {
     if (chunk.from !== next) break
     contiguous.push(chunk)
-    next += chunk.bytes.size
+    next += sizeOf(chunk.bytes)
   }
   return contiguous
 }
 
-export async function saveChunk(accountId: string, packId: string, { id, sha256 }: PackFile, from: number, bytes: Blob): Promise<void> {
-  await (await openDatabase()).put('piece', { accountId, packId, partId: id, sha256, from, bytes })
+export async function saveChunk(accountId: string, packId: string, { id, sha256 }: PackFile, from: number, chunk: Blob): Promise<void> {
+  const db = await openDatabase()
+  await putLargeBlob(chunk, (bytes) => db.put('piece', { accountId, packId, partId: id, sha256, from, bytes }))
 }
 
 /** Assembles the file, or returns undefined if a chunk is missing. */
 export async function loadPartFile(accountId: string, packId: string, part: PackFile): Promise<Blob | undefined> {
   const chunks = await listChunks(accountId, packId, part)
   const file = new Blob(
-    chunks.map(({ bytes }) => bytes),
+    chunks.map(({ bytes }) => toFile(bytes)),
     { type: part.mediaType },
   )
   return file.size === part.bytes ? file : undefined

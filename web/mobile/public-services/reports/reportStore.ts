@@ -17,11 +17,12 @@ import { findRegion } from '../../../shared/installation.ts'
 import { loadLocal, saveLocal, accountListeners } from '../../../shared/device.ts'
 import { translate } from '../../../shared/i18n.ts'
 import { sync } from '../../../shared/offline/offline.ts'
+import { type StoredBlob, toFile, toBytes } from '../../../shared/storedBlob.ts'
 import type { SelectedArea } from '../../party-life/floating/AreaSearch.tsx'
 
-export interface ReportMedia {
+export interface ReportMedia<Content = Blob> {
   id: string
-  blob: Blob
+  blob: Content
   /** The location from the photo's metadata, if any. */
   spot?: Spot | undefined
 }
@@ -37,11 +38,11 @@ interface StoredItemBase {
   refused?: string | undefined
 }
 
-export interface ReportDraft extends StoredItemBase {
+export interface ReportDraft<Content = Blob> extends StoredItemBase {
   kind: 'draft'
   secret: string
-  photos: ReportMedia[]
-  voice?: ReportMedia | undefined
+  photos: ReportMedia<Content>[]
+  voice?: ReportMedia<Content> | undefined
   what: string
   category?: string | undefined
   /** The user's choices. Null means that the user cleared the suggestion. */
@@ -59,7 +60,7 @@ export interface ReportDraft extends StoredItemBase {
 export const workSteps = ['fix', 'tell', 'postpone', 'notOurs', 'doubt'] as const
 
 /** A field worker's update to a report. Its ID is the case ID. */
-export interface WorkUpdate extends StoredItemBase {
+export interface WorkUpdate<Content = Blob> extends StoredItemBase {
   kind: 'fix'
   entryId: string
   step: (typeof workSteps)[number]
@@ -70,7 +71,7 @@ export interface WorkUpdate extends StoredItemBase {
   organisationId: string
   seen: number
   note: string
-  photos: ReportMedia[]
+  photos: ReportMedia<Content>[]
 }
 
 export interface StoredReportToken extends StoredItemBase {
@@ -90,13 +91,27 @@ export interface StoredReportToken extends StoredItemBase {
 }
 
 /** A cached report that is assigned to the user's unit, with its files. */
-export interface CachedReport extends StoredItemBase {
+export interface CachedReport<Content = File> extends StoredItemBase {
   kind: 'job'
   report: ReturnsOf<typeof getReport>
-  files: Record<string, File>
+  files: Record<string, Content>
 }
 
 type StoredItem = ReportDraft | WorkUpdate | StoredReportToken | CachedReport
+type ItemWith<Content> = ReportDraft<Content> | WorkUpdate<Content> | StoredReportToken | CachedReport<Content>
+
+/** Converts each photo and recording of an item, between Blobs in memory and bytes in the database. */
+async function convertFiles<From, To>(item: ItemWith<From>, convert: (file: From) => To | Promise<To>): Promise<ItemWith<To>> {
+  if (item.kind === 'token') return item
+  if (item.kind === 'job') {
+    const files: Record<string, To> = {}
+    for (const [fileId, file] of Object.entries(item.files)) files[fileId] = await convert(file)
+    return { ...item, files }
+  }
+  const convertMedia = async (media: ReportMedia<From>): Promise<ReportMedia<To>> => ({ ...media, blob: await convert(media.blob) })
+  const photos = await Promise.all(item.photos.map(convertMedia))
+  return item.kind === 'fix' ? { ...item, photos } : { ...item, photos, voice: item.voice && (await convertMedia(item.voice)) }
+}
 
 export const newStoredItem = (id: string): StoredItemBase => ({
   id,
@@ -118,7 +133,7 @@ export const createReportToken = (id: string, secret: string, category = ''): St
 })
 
 interface Schema extends DBSchema {
-  thing: { key: string; value: StoredItem }
+  thing: { key: string; value: ItemWith<StoredBlob> }
 }
 
 let databaseQueue: Promise<unknown> = Promise.resolve()
@@ -159,14 +174,21 @@ export function useReportStore(): typeof state {
 const replace = (id: string, replacement?: StoredItem) =>
   setState({ things: [...(state.things ?? []).filter((item) => item.id !== id), ...(replacement ? [replacement] : [])] })
 
+/** The last version of each item that was given to `write`. */
+const newest = new Map<string, StoredItem | undefined>()
+
 /** Saves or deletes an item. If another tab has already sent the draft, its token is neither overwritten nor deleted. */
 function write(id: string, replacement?: StoredItem): Promise<unknown> {
   const { kind } = replacement ?? state.things?.find((item) => item.id === id) ?? {}
   replace(id, replacement)
+  newest.set(id, replacement)
   return withDatabase(async (database) => {
+    // Each keystroke saves a draft with its photos, so a slow phone skips the versions that are outdated.
+    if (replacement !== undefined && kind !== 'token' && newest.get(id) !== replacement) return
+    const next = replacement && (await convertFiles<Blob, StoredBlob>(replacement, toBytes))
     const stored = await database.get('thing', id)
     if (stored?.kind === 'token' && kind !== 'token') return replace(id, stored)
-    await (replacement === undefined ? database.delete('thing', id) : database.put('thing', replacement))
+    await (next === undefined ? database.delete('thing', id) : database.put('thing', next))
   })
 }
 
@@ -282,7 +304,7 @@ async function sendAll(): Promise<void> {
 }
 
 void withDatabase(async (database) => {
-  const things = await database.getAll('thing')
+  const things = await Promise.all((await database.getAll('thing')).map((item) => convertFiles(item, toFile)))
   setState({ things })
   // Delete an office's cached reports once the user has signed out.
   for (const item of things) if (item.kind === 'job' && !isVisibleToUser(item)) void deleteReportItem(item.id)
