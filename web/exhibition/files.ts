@@ -1,8 +1,9 @@
 /** A kiosk's copy of its hall. It uses IndexedDB, which browsers also offer over plain HTTP. */
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
+import type { DBSchema, IDBPDatabase } from 'idb'
 import { getHall, getHallFile, type Hall } from '#contract/education/exhibition'
 import { call, callForFile, Problem } from '../shared/client.ts'
 import { putLargeBlob, type StoredBlob, toFile } from '../shared/storedBlob.ts'
+import { openIndexedDb } from '../shared/openIndexedDb.ts'
 
 /** Returns the address of a hall's picture or recording. A kiosk ignores `size`. */
 export type FileUrlOf = (fileId: string, size?: 'small' | 'medium') => string
@@ -16,7 +17,7 @@ interface Schema extends DBSchema {
 let opened: Promise<IDBPDatabase<Schema>> | undefined
 
 const openDatabase = (): Promise<IDBPDatabase<Schema>> =>
-  (opened ??= openDB<Schema>('yigongli.exhibition', 1, {
+  (opened ??= openIndexedDb<Schema>('yigongli.exhibition', 1, {
     upgrade(db) {
       db.createObjectStore('halls', { keyPath: 'id' })
       db.createObjectStore('files')

@@ -1,8 +1,9 @@
 /** What a terminal keeps on its disk. It uses IndexedDB, which browsers also offer over plain HTTP. */
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
+import type { DBSchema, IDBPDatabase } from 'idb'
 import type { listFilmCaptions, reportStatus } from '#contract/media/terminals'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { putLargeBlob, type StoredBlob, toFile } from '../shared/storedBlob.ts'
+import { openIndexedDb } from '../shared/openIndexedDb.ts'
 
 export type Lineup = NonNullable<ReturnsOf<typeof reportStatus>['lineup']>
 export type Film = Lineup['films'][number]
@@ -33,7 +34,7 @@ interface Schema extends DBSchema {
 export type Database = IDBPDatabase<Schema>
 
 export const openDatabase = (): Promise<Database> =>
-  openDB<Schema>('yigongli.tv', 1, {
+  openIndexedDb<Schema>('yigongli.tv', 1, {
     upgrade(db) {
       db.createObjectStore('settings')
       db.createObjectStore('parts')

@@ -5,7 +5,7 @@
  * Object stores: `shelf` (cached responses), `outbox` (pending commands), `told` (unread receipts), `words` (small values, drafts and
  * files), `pass` and `key`.
  */
-import { type DBSchema, type IDBPDatabase, openDB, deleteDB } from 'idb'
+import { type DBSchema, type IDBPDatabase, deleteDB } from 'idb'
 import type { DraftStore } from './drafts.ts'
 import {
   type CacheChanges,
@@ -16,6 +16,7 @@ import {
   type CommandNotice,
   type PendingCommand,
 } from './syncProtocol.ts'
+import { openIndexedDb } from '../openIndexedDb.ts'
 
 interface Encrypted {
   iv: Uint8Array<ArrayBuffer>
@@ -62,7 +63,7 @@ export class EncryptedStore implements SyncStore, DraftStore {
   }
 
   static async open(accountId: string): Promise<EncryptedStore> {
-    const database = await openDB<StoreSchema>(databaseName(accountId), 2, {
+    const database = await openIndexedDb<StoreSchema>(databaseName(accountId), 2, {
       upgrade(upgrading, before) {
         if (before < 1) {
           upgrading.createObjectStore('key')

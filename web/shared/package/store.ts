@@ -2,9 +2,10 @@
  * IndexedDB storage for offline transfer: the session's signing key, packages carried for others, and packages created here. It reveals no
  * user content: packages are encrypted, commands are stored only as IDs, and the key is non-extractable.
  */
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
+import type { DBSchema, IDBPDatabase } from 'idb'
 import type { z } from 'zod'
 import type { getPackageKeys } from '#contract/portal/packages'
+import { openIndexedDb } from '../openIndexedDb.ts'
 
 export interface SessionSigningKey {
   sessionId: string
@@ -46,7 +47,7 @@ interface PackageSchema extends DBSchema {
 let opening: Promise<IDBPDatabase<PackageSchema>> | undefined
 
 function open(): Promise<IDBPDatabase<PackageSchema>> {
-  opening ??= openDB<PackageSchema>('yigongli-carry', 1, {
+  opening ??= openIndexedDb<PackageSchema>('yigongli-carry', 1, {
     upgrade(database) {
       database.createObjectStore('key', { keyPath: 'sessionId' })
       database.createObjectStore('carried', { keyPath: 'packageId' })

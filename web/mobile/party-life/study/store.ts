@@ -2,10 +2,11 @@
  * A separate IndexedDB database for downloaded study packs and private notes, keyed by account. Files are stored in chunks, so downloads
  * resume after a lost connection or a restart. The app never reports which packs are stored or opened.
  */
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
+import type { DBSchema, IDBPDatabase } from 'idb'
 import type { z } from 'zod'
 import type { Pack as PackShape } from '#contract/party-life/study'
 import { putLargeBlob, sizeOf, type StoredBlob, toFile } from '../../../shared/storedBlob.ts'
+import { openIndexedDb } from '../../../shared/openIndexedDb.ts'
 
 export type Pack = z.output<typeof PackShape>
 /** A chapter's file, or one of its attachments. */
@@ -49,7 +50,7 @@ interface StudySchema extends DBSchema {
 let opened: Promise<IDBPDatabase<StudySchema>> | undefined
 
 function openDatabase(): Promise<IDBPDatabase<StudySchema>> {
-  opened ??= openDB<StudySchema>('yigongli-study', 1, {
+  opened ??= openIndexedDb<StudySchema>('yigongli-study', 1, {
     upgrade(db) {
       db.createObjectStore('pack', { keyPath: ['accountId', 'packId'] })
       db.createObjectStore('piece', { keyPath: ['accountId', 'packId', 'partId', 'from'] })

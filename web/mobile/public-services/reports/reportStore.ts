@@ -2,7 +2,7 @@
  * Local store for reports: drafts, queued submissions and the tokens of sent reports. It works without an account, so it is separate from
  * the account's outbox. Items get their IDs on creation, which makes retries idempotent.
  */
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
+import type { DBSchema, IDBPDatabase } from 'idb'
 import { useSyncExternalStore } from 'react'
 import { searchAreas } from '#contract/directory/areas'
 import { takeStep } from '#contract/core/cases'
@@ -19,6 +19,7 @@ import { translate } from '../../../shared/i18n.ts'
 import { sync } from '../../../shared/offline/offline.ts'
 import { type StoredBlob, toFile, toBytes } from '../../../shared/storedBlob.ts'
 import type { SelectedArea } from '../../party-life/floating/AreaSearch.tsx'
+import { openIndexedDb } from '../../../shared/openIndexedDb.ts'
 
 export interface ReportMedia<Content = Blob> {
   id: string
@@ -142,7 +143,7 @@ let databaseQueue: Promise<unknown> = Promise.resolve()
 function withDatabase(work: (database: IDBPDatabase<Schema>) => Promise<unknown>): Promise<unknown> {
   databaseQueue = databaseQueue
     .then(async () => {
-      const database = await openDB<Schema>('yigongli.reports', 1, {
+      const database = await openIndexedDb<Schema>('yigongli.reports', 1, {
         upgrade: (db) => void db.createObjectStore('thing', { keyPath: 'id' }),
       })
       return work(database).finally(() => database.close())

@@ -1,6 +1,7 @@
 /** Queued voice notes, encrypted. They have a store of their own, because sign-out deletes the account's store and they must still be sent. */
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
+import type { DBSchema, IDBPDatabase } from 'idb'
 import { EncryptedStore } from '../../../../shared/offline/encryptedStore.ts'
+import { openIndexedDb } from '../../../../shared/openIndexedDb.ts'
 
 export interface VoiceNote {
   id: string
@@ -23,7 +24,7 @@ interface LegacySchema extends DBSchema {
 const storeName = 'voice-notes'
 
 async function withLegacyDatabase<T>(work: (database: IDBPDatabase<LegacySchema>) => Promise<T>): Promise<T> {
-  const database = await openDB<LegacySchema>('yigongli.way', 1, {
+  const database = await openIndexedDb<LegacySchema>('yigongli.way', 1, {
     upgrade(upgrading) {
       upgrading.createObjectStore('note', { keyPath: 'id' })
     },

@@ -1,6 +1,7 @@
 /** The browser's one phone key. Scripts can sign with it but cannot export it. It outlasts a sign-out. */
-import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
+import type { DBSchema, IDBPDatabase } from 'idb'
 import { isKiosk, newId, saveLocal } from '../../../device.ts'
+import { openIndexedDb } from '../../../openIndexedDb.ts'
 
 export interface StoredKey {
   keyId: string
@@ -12,7 +13,7 @@ interface Schema extends DBSchema {
 }
 
 async function withStore<T>(work: (store: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
-  const store = await openDB<Schema>('yigongli-phone-key', 1, { upgrade: (created) => void created.createObjectStore('keys') })
+  const store = await openIndexedDb<Schema>('yigongli-phone-key', 1, { upgrade: (created) => void created.createObjectStore('keys') })
   return work(store).finally(() => store.close())
 }
 
