@@ -11,15 +11,21 @@ export const lengthOf = (text: string): number => Array.from(text).length
 /** Returns the length in UTF-8 bytes, the unit of file systems and protocols. */
 export const bytesOf = (text: string): number => utf8.encode(text).length
 
+/** Firefox before 125 has no segmenter, and gets code points. */
+function graphemesOf(text: string): Iterable<{ segment: string }> {
+  if (!('Segmenter' in Intl)) return Array.from(text, (segment) => ({ segment }))
+  segmenter ??= new Intl.Segmenter('zh', { granularity: 'grapheme' })
+  return segmenter.segment(text)
+}
+
 /**
  * Truncates a text to at most `most` without splitting a grapheme (a user-visible character).
  * @param size measures text in the unit of `most`
  */
 export function cut(text: string, most: number, size = lengthOf): string {
-  segmenter ??= new Intl.Segmenter('zh', { granularity: 'grapheme' })
   let prefix = ''
   let used = 0
-  for (const { segment } of segmenter.segment(text)) {
+  for (const { segment } of graphemesOf(text)) {
     used += size(segment)
     if (used > most) break
     prefix += segment

@@ -29,8 +29,13 @@ const coseKey = 1
 const ec2 = { type: 1, curve: -1, x: -2, y: -3 } as const
 const [typeEc2, curveP256] = [2, 1]
 
-const segmenter = new Intl.Segmenter('zh', { granularity: 'grapheme' })
-const charactersOf = (text: string): string[] => Array.from(segmenter.segment(text.normalize('NFC').trim()), ({ segment }) => segment)
+/** Firefox before 125 has none. It only verifies passes, and never masks a name. */
+const segmenter = 'Segmenter' in Intl ? new Intl.Segmenter('zh', { granularity: 'grapheme' }) : undefined
+
+function charactersOf(text: string): string[] {
+  const normalized = text.normalize('NFC').trim()
+  return segmenter === undefined ? Array.from(normalized) : Array.from(segmenter.segment(normalized), ({ segment }) => segment)
+}
 
 /** Masks a name, with one star for any number of hidden characters: 王小明 → 王*明, 王明 → 王*, 阿卜杜拉·买买提 → 阿*提. */
 export function maskName(name: string): string {

@@ -36,6 +36,12 @@ const harmlessApis = [
   'MediaStreamTrack.contentHint',
   // Every caller falls back to a download or to copying the address.
   'Navigator.share',
+  // Reached only after a test for `Intl.Segmenter` or `navigator.wakeLock`.
+  'Segmenter.segment',
+  'SegmentData.segment',
+  'WakeLock.request',
+  'WakeLockSentinel.release',
+  '.WakeLockSentinel',
   // MDN dates the new name of this interface, not its properties.
   'CSSStyleProperties.fontFamily',
 ]
