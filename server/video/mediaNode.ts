@@ -1,7 +1,7 @@
 /** Chooses the Node program of the media process, whose native library needs a newer glibc than the rest of the platform. */
 import { existsSync } from 'node:fs'
 
-/** `node-datachannel` 0.33 calls `pthread_cond_clockwait`, which glibc has since 2.30. */
+/** `node-datachannel` calls `pthread_cond_clockwait`, which glibc has since 2.30. */
 const minGlibcMinor = 30
 
 /** The system's glibc version, such as `2.28`. Undefined on other systems. */

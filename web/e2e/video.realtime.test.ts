@@ -1,8 +1,13 @@
 /** The life cycle of one video room, in Chromium with fake devices. `npm run test:janus` runs the same tests against a real Janus. */
 import { spawnSync } from 'node:child_process'
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
 import { basename } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { setClock } from '#platform/clock'
+import { resetClock } from '../../server/test/harness/testClock.ts'
+import { type Coturn, hasCoturn, startCoturn } from './video/coturn.ts'
 import { type VideoHarness, mediaStatsSince, readMediaStats, createVideoHarness } from './video/harness.ts'
 import { Relay } from './video/relay.ts'
 
@@ -233,4 +238,37 @@ test('where UDP is blocked from the start or later, both sides are told and the 
   expect([await present(), await hasNoMedia(later)]).toEqual([['host', 'later'], false])
   expect(harness.events.filter(({ person }) => person === 'never')).toEqual([])
   await Promise.all([open.close(), closed.close()])
+})
+
+// Janus offers no loopback address, which is the only one that this relay may reach.
+describe.skipIf(!hasCoturn || process.env['ENGINE'] === 'janus')('coturn with the shipped configuration (needs turnserver)', () => {
+  let coturn: Coturn
+  beforeAll(async () => void (coturn = await startCoturn()))
+  afterAll(() => coturn.stop())
+
+  test('carries audio and video both ways over TCP for a browser without UDP', async () => {
+    // coturn checks the expiry of credentials by the real time.
+    setClock(0)
+    onTestFinished(resetClock)
+    const relayed = await createVideoHarness({ relay: coturn.relay, address: '127.0.0.1' })
+    onTestFinished(() => relayed.close())
+    await relayed.video.open(room)
+    const device = await relayed.device(undefined, withoutUdp)
+    const [one, other] = await Promise.all([relayed.enter(device, room, 'one'), relayed.enter(device, room, 'other')])
+    await Promise.all([waitForMedia(one, ['other']), waitForMedia(other, ['one'])])
+    expect(await Promise.all([one, other].map(hasNoMedia))).toEqual([false, false])
+  })
+
+  test('refuses a client without valid credentials, and every peer but the media server', async () => {
+    const [allowed, foreign] = [createSocket('udp4').bind(0, '127.0.0.1'), createSocket('udp4').bind(0, '127.0.0.2')]
+    onTestFinished(() => [allowed, foreign].forEach((socket) => socket.close()))
+    await Promise.all([allowed, foreign].map((socket) => once(socket, 'listening')))
+    const outputs = await Promise.all([
+      coturn.send(allowed.address(), undefined),
+      coturn.send(allowed.address(), 'not the secret of the platform'),
+      coturn.send(foreign.address(), coturn.relay.secret),
+    ])
+    const noAllocation = expect.stringContaining('Cannot complete Allocation')
+    expect(outputs).toEqual([noAllocation, noAllocation, expect.stringContaining('error 403')])
+  })
 })
