@@ -178,11 +178,11 @@ export const uploadImport = operation({
   id: 'imports.upload',
   method: 'PUT',
   path: '/organisations/:organisationId/imports/:importId',
+  slow: true,
   summary: {
     zh: '上传表格（.xlsx、.xls 或 CSV），自动匹配列',
     en: 'Upload a spreadsheet (.xlsx, .xls or CSV) and get a proposed column mapping',
   },
-  slow: true,
   access: {
     may: 'import:records',
     within: 'organisationId',

@@ -57,8 +57,8 @@ export const answerQuestion = operation({
   method: 'POST',
   onlyReads: true,
   path: '/analytics/answers',
-  summary: { zh: '按指标、维度和条件查询数据', en: 'Answer a question in the caller’s scope' },
   slow: true,
+  summary: { zh: '按指标、维度和条件查询数据', en: 'Answer a question in the caller’s scope' },
   access: analystAccess,
   /** `isPublic` hides small figures whatever the caller may read, for a screen that others see. */
   body: z.strictObject({ question: Question, isPublic: z.boolean().default(false) }),

@@ -131,6 +131,7 @@ export const uploadForm = operation({
   id: 'reporting.uploadForm',
   method: 'PUT',
   path: `${formPath}/file`,
+  slow: true,
   summary: {
     zh: '上传报表模板（.xlsx、.xls 或 CSV），自动匹配指标',
     en: 'Upload a form (.xlsx, .xls or CSV) and match its headings to metrics',
@@ -296,7 +297,6 @@ export const getOwnReply = operation({
   method: 'GET',
   path: replyPath,
   summary: { zh: '查询本单位的填报任务', en: 'Get a request to a unit, with its reply' },
-  slow: true,
   access: acting,
   params: replyParams,
   returns: z.object({ request: FigureRequest, values: z.array(z.number()).nullable(), version: Version }),

@@ -62,11 +62,11 @@ export const putBase = operation({
   id: 'maps.putBase',
   method: 'PUT',
   path: '/agencies/:agencyId/base-map',
+  slow: true,
   summary: {
     zh: '载入本地官方边界或天地图并登记审图号',
     en: 'Load official boundaries or Tianditu for this area, with the approval number',
   },
-  slow: true,
   access: agencyHeadAccess,
   bodyLimit: 2 * mostFileBytes,
   params: idParams('agencyId'),

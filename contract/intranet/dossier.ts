@@ -109,11 +109,11 @@ export const uploadForms = operation({
   id: 'cadres.uploadForms',
   method: 'PUT',
   path: '/organisations/:organisationId/form-imports/:importId',
+  slow: true,
   summary: {
     zh: '批量上传 .lrmx 任免审批表（压缩包），生成导入预览',
     en: 'Upload a zip of .lrmx forms, or one form, and start the preview of an import',
   },
-  slow: true,
   access: keeping,
   params: idParams('organisationId', 'importId'),
   query: z.strictObject({ name: line(200) }),

@@ -86,11 +86,11 @@ export const lockStatistics = operation({
   id: 'statistics.lockStatistics',
   method: 'PUT',
   path: `${path}/lock`,
+  slow: true,
   summary: {
     zh: '锁定本级及下级年度党内统计（不可撤销）',
     en: "Lock a year's statistics for an organisation and its subordinates (irreversible)",
   },
-  slow: true,
   access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: committees },
   params: yearParams,
   body: z.strictObject({}),

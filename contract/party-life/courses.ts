@@ -122,11 +122,11 @@ export const putCourseDocument = operation({
   id: 'study.putCourseDocument',
   method: 'PUT',
   path: '/organisations/:organisationId/course-documents/:fileId',
+  slow: true,
   summary: {
     zh: '上传 PDF、Word 文档或幻灯片并转为可在手机阅读的页面',
     en: 'Upload a PDF, a Word file or slides, and convert them to pages for phones',
   },
-  slow: true,
   access: authoring,
   params: idParams('organisationId', 'fileId'),
   query: z.strictObject({ name: line(120) }),

@@ -316,7 +316,7 @@ function describeMissingResponse({ method, onlyReads }: Operation, status: numbe
  * @throws Problem
  */
 export const callAnonymously = <O extends Operation>(operation: O, input: Input<O>): Promise<ReturnsOf<O>> =>
-  sendRequest({ ...operation, nameless: true } as O, input, (response) => response.json() as Promise<ReturnsOf<O>>, {})
+  sendRequest({ ...operation, nameless: true }, input, (response) => response.json() as Promise<ReturnsOf<O>>, {})
 
 /**
  * @returns undefined for JSON that is not the platform's

@@ -3,7 +3,7 @@ import { useEffect } from 'react'
 /** Keeps the screen on while the page is visible, where supported. The browser releases the lock when the page is hidden. */
 export function useWakeLock(): void {
   useEffect(() => {
-    let lock: WakeLockSentinel | undefined
+    let lock: { release(): Promise<void> } | undefined
     let isUnmounted = false
     const requestLock = async () => {
       if (document.visibilityState !== 'visible' || !('wakeLock' in navigator)) return

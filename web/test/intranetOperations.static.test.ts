@@ -107,8 +107,8 @@ async function listUnservedIds(file: string): Promise<string[]> {
     if (!moduleRequest.value.startsWith('#contract')) continue
     const contract = (await import(moduleRequest.value)) as Record<string, unknown>
     // `import * as` has no name, and counts as all exports.
-    const imported = entries.flatMap(({ isType, importName: { name } }) =>
-      isType ? [] : name === null ? contract : { one: contract[name] },
+    const imported = entries.flatMap(({ isType, importName: { name } }): object[] =>
+      isType ? [] : [name === null ? contract : { one: contract[name] }],
     )
     ids.push(...operationsOf(imported).map(({ id }) => id))
   }

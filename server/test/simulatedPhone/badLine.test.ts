@@ -138,6 +138,14 @@ describe('the time of an offline write', () => {
     await expectStored(meeting)
   })
 
+  test('uses the last known offset after a restart without a network', async () => {
+    await setUpPhone(-2 * hour)
+    failAll('refused')
+    phone.start()
+    await time.pass(second)
+    expect(Math.round((status().offsetMs ?? 0) / minute)).toBe(120)
+  })
+
   test.each([
     ['is slow, and corrects itself when the network returns', -2 * hour, -2 * hour, 0],
     ['is fast, and corrects itself when the network returns', 2 * hour, 2 * hour, 0],
@@ -265,7 +273,7 @@ async function simulate(steps: Step[], clockError: number): Promise<void> {
       await time.pass(3 * minute)
       if (!isEmpty()) expect(!status().reached || status().isRetrying, 'the status admits that nothing is being sent').toBe(true)
     }
-    await time.pass(0)
+    await time.pass(second)
     expect(status().waiting.length, 'the status hides no command').toBeGreaterThanOrEqual(phone.store.outbox.length)
     for (const meeting of all) expect((await openMeeting(meeting)).id).toBe(meeting.params.gatheringId)
   }

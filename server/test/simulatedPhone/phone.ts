@@ -133,7 +133,9 @@ export class SimulatedPhone {
     const store = Object.fromEntries(
       methods.map(([name, run]) => [name, async (...args: unknown[]) => (process.isAlive ? run(...args) : never)]),
     )
-    this.app.EncryptedStore.open = () => Promise.resolve(store as unknown as EncryptedStore)
+    // As in WebKit, the store opens after the app's first response has arrived.
+    this.app.EncryptedStore.open = () => this.#time.sleep(500).then(() => store as unknown as EncryptedStore)
+    void this.app.isReachable()
     this.app.startOffline(
       () => true,
       () => true,

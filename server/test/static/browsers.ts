@@ -41,7 +41,6 @@ const harmlessApis = [
   'SegmentData.segment',
   'WakeLock.request',
   'WakeLockSentinel.release',
-  '.WakeLockSentinel',
   // MDN dates the new name of this interface, not its properties.
   'CSSStyleProperties.fontFamily',
 ]

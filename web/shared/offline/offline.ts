@@ -111,6 +111,11 @@ async function reloadAndNotifyTabs(): Promise<void> {
   notifyTabs()
 }
 
+function saveClockOffset(): void {
+  const { offsetMs } = getSyncState()
+  if (offsetMs !== null) void opened?.store.keepWord('offset', String(offsetMs)).catch(() => {})
+}
+
 /** Opens this account's offline store. */
 function openStore(accountId: string): Promise<void> {
   opening = openAfter(opening, accountId)
@@ -124,10 +129,12 @@ async function openAfter(before: Promise<void>, accountId: string): Promise<void
   opened = undefined
   closeDrafts()
   cachedEntries = new Map()
-  setSyncState(initialSyncState)
+  // The first response can arrive before the store is open.
+  setSyncState({ ...initialSyncState, offsetMs: getSyncState().offsetMs })
   try {
     opened = { accountId, store: await EncryptedStore.open(accountId) }
     saveLocal('account', accountId)
+    saveClockOffset()
     await openDrafts(accountId, opened.store)
     await reloadState()
   } catch {
@@ -341,8 +348,8 @@ function handleResponseTiming(timing: ResponseTiming | undefined): void {
   const reached = timing !== undefined
   const offsetMs = reached ? estimateClockOffset(timing, before.offsetMs) : before.offsetMs
   isClockChecked = reached
-  if (offsetMs !== before.offsetMs) void opened?.store.keepWord('offset', String(offsetMs)).catch(() => {})
   if (reached !== before.reached || offsetMs !== before.offsetMs) setSyncState({ reached, offsetMs })
+  if (offsetMs !== before.offsetMs) saveClockOffset()
   // A running sync schedules the next one itself. Starting one here would loop while a single request keeps failing.
   if (reached === before.reached || running !== undefined) return
   if (reached && !isUploading) void sync()
