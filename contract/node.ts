@@ -11,8 +11,6 @@ import { Done, Id, idParams } from './schemas.ts'
 export const nodeCookie = 'yigongli-node'
 /** Marks a response made by the node itself. Such a response does not show that the platform is reachable. */
 export const nodeHeader = 'x-station-node'
-/** Every response of the platform's API has this header, and a gateway's page has not. It is a standard one, so proxies pass it on. */
-export const apiHeader = 'cross-origin-resource-policy'
 
 /** Users whom the platform allows to work this office's queue. */
 const clerkAccess = { may: 'handle:case', within: 'organisationId', expect: {} } as const

@@ -126,6 +126,9 @@ export function operation<
   return declared
 }
 
+/** Every response of the platform's API has this header, and a gateway's page has not. It is a standard one, so proxies pass it on. */
+export const apiHeader = 'cross-origin-resource-policy'
+
 /** Returns the operation's full URL path, with `:name` for path parameters. */
 export const placeOf = ({ path, root }: Pick<Operation, 'path' | 'root'>): string => (root === true ? path : `/api${path}`)
 

@@ -7,8 +7,8 @@ import type { Http2ServerRequest, Http2ServerResponse } from 'node:http2'
 import { request as overHttps } from 'node:https'
 import { text } from 'node:stream/consumers'
 import { pipeline } from 'node:stream'
-import { apiHeader, nodeCookie } from '#contract/node'
-import { type Operation, placeOf } from '#contract/operation'
+import { nodeCookie } from '#contract/node'
+import { apiHeader, type Operation, placeOf } from '#contract/operation'
 
 /** Cookie, device, post and language of a clerk, as their browser sent them. */
 export type Session = Record<string, string>

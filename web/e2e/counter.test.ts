@@ -280,6 +280,10 @@ test('applications taken offline survive a reload three days later and are each 
 
   await page.context().setOffline(false)
   await receivedList().getByText('已同步（附说明）').waitFor()
+  // Other people's applications do not wait for the widow's scans.
+  await receivedList()
+    .getByText(/件待同步/)
+    .waitFor({ state: 'detached' })
   expect(again[0]).not.toBe(allowance[0])
   expect((await getCaseByReceipt(again)).id).toBe((await getCaseByReceipt(allowance)).id)
   expect((await getCaseByReceipt(income)).entries[0]?.answers).toMatchObject({

@@ -2,7 +2,8 @@
  * Sends the HTTP requests of all pages. A request ends when nothing has moved for a while, however long a slow transfer takes in all, and
  * a response counts only if the platform made it. Design: docs/adr/0013.
  */
-import { apiHeader, nodeHeader } from '#contract/node'
+import { nodeHeader } from '#contract/node'
+import { apiHeader } from '#contract/operation'
 
 /** A fresh response's `Date` header, and the device times at which the request was sent (`asked`) and the response arrived (`answered`). */
 export interface ResponseTiming {

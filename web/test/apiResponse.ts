@@ -1,4 +1,4 @@
-import { apiHeader } from '#contract/node'
+import { apiHeader } from '#contract/operation'
 
 /** A JSON response that pages accept as the platform's. */
 export const apiResponse = (body: unknown, status = 200): Response =>

@@ -66,7 +66,6 @@ const harmlessCalls: Record<string, [operationIds: string[], reason: string]> = 
     ['members.correctMemberChange', 'members.previewMemberCorrection'],
     'its callers check the zone',
   ],
-  'shared/offline/transport.ts': [['sync.getShelf', 'sync.putAct'], 'only in offline mode'],
 }
 
 const web = join(import.meta.dirname, '..')

@@ -92,3 +92,19 @@ test('a command of a locked staff post holds back only its own post and its own 
   await sync()
   expect(delivered).toEqual(['leave', 'plan', 'record', 'checkIn'])
 })
+
+test('an application that the server fails on holds back only the same person’s later ones', async () => {
+  const applicationOf = (caseId: string, idNumber: string) => ({ params: { caseId }, body: { answers: { applicant: { idNumber } } } })
+  const commands = {
+    first: applicationOf('one', '53010219500101002X'),
+    again: applicationOf('two', '53010219500101002X'),
+    other: applicationOf('three', '530102196002020011'),
+  }
+  const { signIn, outbox } = await createSyncLoop(Object.keys(commands), commands)
+  vi.stubGlobal('fetch', async (url: string, { method }: RequestInit) => {
+    if (method !== 'PUT') return apiResponse({ entries: [], held: null, cursor: '' })
+    return url.endsWith('/first') ? apiResponse({ code: 'UNEXPECTED', title: '' }, 500) : apiResponse({ outcome: 'MERGED', answer: null })
+  })
+  await signIn()
+  expect(outbox().map(({ id }) => id)).toEqual(['first', 'again'])
+})

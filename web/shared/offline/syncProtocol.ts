@@ -75,10 +75,14 @@ export const needsStaffSignIn = (error: unknown): boolean => (error as Error).me
 /** Lists the IDs in a path that name a record. Most paths also name the organisation. */
 export const recordIdsOf = ({ organisationId: _organisation, ...ids }: Record<string, string>): string[] => Object.values(ids)
 
-/** Does a command name a record that an earlier one writes, in its path or in its body? */
+/**
+ * Does a command name a record that an earlier one writes, or a person by the same ID number? Of two applications by one person, the first
+ * must arrive first, because the server merges the second into it.
+ */
 function dependsOn({ params, body }: PendingCommand, earlier: PendingCommand): boolean {
   const text = JSON.stringify([params, body])
-  return recordIdsOf(earlier.params).some((id) => text.includes(`"${id}"`))
+  const idNumbers = JSON.stringify([earlier.body]).match(/\b\d{17}[\dX]\b/g) ?? []
+  return [...recordIdsOf(earlier.params), ...idNumbers].some((id) => text.includes(`"${id}"`))
 }
 
 /**

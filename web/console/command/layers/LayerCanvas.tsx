@@ -23,6 +23,7 @@ import {
 import { useT } from '../../../shared/i18n.ts'
 import { drawBubbles, layerColours, radiusOf } from './drawBubbles.ts'
 import { type Bubble, type Layers, listBubbles, placePins, type Tally, totalOf } from './pins.ts'
+import '../../../shared/directory/maps/sharedTranslations.ts'
 
 interface LayerCanvasProps {
   label: string

@@ -7,6 +7,7 @@ import { useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { GeoJsonFileInput } from './GeoJsonFileInput.tsx'
+import '../../../shared/directory/maps/sharedTranslations.ts'
 
 interface BaseMapFormProps {
   agency: { id: string; areaCode: string }

@@ -60,7 +60,7 @@ export function UnitTablesView({ params, toolbar }: { params: Params; toolbar: R
           <QueryBoundary request={request}>
             {(report) => (
               <>
-                <section className="stack unit-report">
+                <section className="stack">
                   <CountProgress params={params} year={progressOf(report)} />
                   {table?.rows.length === 0 && <p>{t('statistics.units.empty')}</p>}
                   {table && table.rows.length > 0 && (

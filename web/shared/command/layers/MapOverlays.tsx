@@ -7,6 +7,7 @@ import { placeName } from '../../directory/areas/placeName.ts'
 import { isInViewport, type View, worldToPixel } from '../../directory/maps/view.ts'
 import { useLanguage, useT } from '../../i18n.ts'
 import type { Ground, MarkerGroup } from './ground.ts'
+import '../../directory/maps/sharedTranslations.ts'
 import './areaMap.css'
 import './translations.ts'
 

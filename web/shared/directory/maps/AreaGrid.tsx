@@ -9,6 +9,7 @@ import { useRegion } from '../../installation.ts'
 import { useOperation } from '../../query.ts'
 import { Failed, Loading } from '../../states.tsx'
 import { findTilePosition } from './tileLayout.ts'
+import './sharedTranslations.ts'
 import './map.css'
 
 interface Area {

@@ -23,6 +23,7 @@ import {
   pixelToSpot,
   type View,
 } from './view.ts'
+import './sharedTranslations.ts'
 
 interface CanvasProps {
   label: string

@@ -4,6 +4,7 @@ import { type CoordinateSystem, coordinateSystems } from '#contract/directory/ma
 import { convertCoordinates, formatCoordinates, parseCoordinates, isEmpty, extractSpots } from '#procedures'
 import { useT } from '../../i18n.ts'
 import { AnswerMap } from './MapView.tsx'
+import './sharedTranslations.ts'
 
 export interface GeometryFieldProps {
   type: 'spot' | 'outline'

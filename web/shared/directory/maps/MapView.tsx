@@ -6,6 +6,7 @@ import { useT } from '../../i18n.ts'
 import { useOperation } from '../../query.ts'
 import { Canvas } from './Canvas.tsx'
 import { type MapMark, buildScene } from './scene.ts'
+import './sharedTranslations.ts'
 import './map.css'
 
 interface MapViewProps {

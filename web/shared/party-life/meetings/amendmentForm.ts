@@ -8,6 +8,7 @@ import { useCorrectionPreview } from './correctionPreview.ts'
 import type { Gathering } from './gathering.ts'
 import { useT } from '../../i18n.ts'
 import { type FormState, optionsFrom, type Questions } from '../../questions.ts'
+import './sharedTranslations.ts'
 import './photoTranslations.ts'
 
 type Field = (typeof amendable)[number]

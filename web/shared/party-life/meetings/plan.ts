@@ -20,6 +20,7 @@ import { lecturerOn, useLecturer } from './lecturer.ts'
 import { type FormState, optionsFrom, type Questions, createRowEditor } from '../../questions.ts'
 import { useOperation } from '../../query.ts'
 import { useProposedYear } from './useProposedYear.ts'
+import './sharedTranslations.ts'
 
 export type Kind = (typeof segmentKinds)[number]
 

@@ -10,6 +10,7 @@ import { useCorrectionPreview } from './correctionPreview.ts'
 import { type Gathering, useGatheringMutation } from './gathering.ts'
 import { dynamicKey, useT } from '../../i18n.ts'
 import { type Questions, useFormValues } from '../../questions.ts'
+import './sharedTranslations.ts'
 
 export type ActionWithReason = 'postpone' | 'cancel' | 'giveBack' | 'void'
 

@@ -5,6 +5,7 @@ import { newId } from '../../device.ts'
 import type { Gathering } from './gathering.ts'
 import { useLocalize, useT, translate } from '../../i18n.ts'
 import { optionsFrom, type Questions } from '../../questions.ts'
+import './sharedTranslations.ts'
 
 type Resolution = Gathering['resolutions'][number]
 

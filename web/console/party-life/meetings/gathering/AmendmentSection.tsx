@@ -8,6 +8,7 @@ import { useT } from '../../../../shared/i18n.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToast } from '../../../ui/toast.tsx'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 /** Adds an amendment (更正) to a confirmed record. The old text stays visible next to the new text. */
 export function AmendmentSection({ gathering }: { gathering: Gathering }) {

@@ -9,6 +9,7 @@ import { useToast } from '../../../ui/toast.tsx'
 import { RecordCheckAdvice } from './RecordCheckAdvice.tsx'
 import { StepReasonForm } from './StepReasonForm.tsx'
 import { type Gathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 interface ConfirmSectionProps {
   gathering: Gathering

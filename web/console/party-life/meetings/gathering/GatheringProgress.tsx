@@ -7,6 +7,7 @@ import { useGatheringActions } from '../../../../shared/party-life/meetings/step
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import { StepReasonForm } from './StepReasonForm.tsx'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 const steps = ['plan', 'notify', 'roll', 'record', 'confirm', 'archive'] as const
 

@@ -3,6 +3,7 @@ import { capacities } from '#contract/party-life/meetings'
 import { useT } from '../../../../shared/i18n.ts'
 import { type PlanValues, useGuests } from '../../../../shared/party-life/meetings/plan.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 interface GuestFieldsProps {
   branchId: string

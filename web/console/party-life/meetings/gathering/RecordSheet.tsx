@@ -9,6 +9,7 @@ import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { WithAmendments } from './WithAmendments.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 export function RecordSheet({ gathering }: { gathering: Gathering }) {
   const t = useT()

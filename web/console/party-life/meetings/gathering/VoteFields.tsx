@@ -5,6 +5,7 @@ import { useVote, type Vote } from '../../../../shared/party-life/meetings/votes
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { RuleExplanation } from '../../../ui/list/RuleExplanation.tsx'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 interface VoteFieldsProps {
   /** Its roster includes unsaved attendance marks. */

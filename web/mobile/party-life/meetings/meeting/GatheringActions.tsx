@@ -14,6 +14,7 @@ import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { type Attendance, findAttendingPost, type Gathering, postHasPermission, gatheringHref } from './gathering.ts'
 import { SignRecordButton } from './Signing.tsx'
 import { AmendSheet, StepWithReasonSheet, ConfirmRecordSheet } from './Steps.tsx'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 interface GatheringActionsProps {
   gathering: Gathering

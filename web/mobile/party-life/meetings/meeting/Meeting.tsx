@@ -34,6 +34,7 @@ import { GatheringStateLabel } from './GatheringStateLabel.tsx'
 import { WithGathering } from './WithGathering.tsx'
 import { callForFile } from '../../../../shared/client.ts'
 import { Attachment } from '../../../../shared/core/cases/Attachments.tsx'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 const StudyOfGathering = lazy(async () => ({ default: (await import('../../study/StudyOfGathering.tsx')).StudyOfGathering }))
 

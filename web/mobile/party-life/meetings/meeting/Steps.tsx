@@ -11,6 +11,7 @@ import { useFormValues } from '../../../../shared/questions.ts'
 import { FormSheet } from '../../../ui/FormSheet.tsx'
 import { DecisionLinks } from '../../../../shared/party-life/decisions/DecisionLinks.tsx'
 import { Advice } from './Advice.tsx'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 interface StepProps {
   gathering: Gathering

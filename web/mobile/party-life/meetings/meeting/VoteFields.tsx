@@ -3,6 +3,7 @@ import type { Gathering } from '../../../../shared/party-life/meetings/gathering
 import { useT } from '../../../../shared/i18n.ts'
 import { useVote, type Vote } from '../../../../shared/party-life/meetings/votes.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 interface VoteFieldsProps {
   gathering: Gathering

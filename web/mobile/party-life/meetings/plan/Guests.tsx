@@ -4,6 +4,7 @@ import { type PlanValues, useGuests } from '../../../../shared/party-life/meetin
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { useGuestsHint } from '../../../../shared/party-life/decisions/useGuestsHint.ts'
+import '../../../../shared/party-life/meetings/sharedTranslations.ts'
 
 interface GuestsProps {
   organisationId: string
