@@ -206,12 +206,10 @@ test('after a truncated response, the command stays pending and is resent automa
     proxy.cutAnswerTo('PUT /api/me/acts/')
     // The page may resend before it shows that the command waits, so the test follows the requests.
     const isCommand = (request: { url(): string }) => request.url().includes('/api/me/acts/')
-    const [cut, resent] = await Promise.all([
-      phone.waitForEvent('requestfailed', isCommand),
-      phone.waitForEvent('requestfinished', isCommand),
-      first.click(),
-    ])
-    expect(resent.url()).toBe(cut.url())
+    const sent: string[] = []
+    phone.on('request', (request) => void (isCommand(request) && sent.push(request.url())))
+    const [cut] = await Promise.all([phone.waitForEvent('requestfailed', isCommand), first.click()])
+    await expect.poll(() => sent).toEqual([cut.url(), cut.url()])
     await phone
       .getByRole('status')
       .getByText(/已保存 \d/)

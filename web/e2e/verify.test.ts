@@ -10,6 +10,7 @@ import type { Browser, BrowserContext, Page } from 'playwright-core'
 import qrcode from 'qrcode'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, inject, test } from 'vitest'
+import { apiHeader } from '#contract/operation'
 import { openTrust, outcomes, qrLevel, verify } from '#pass'
 import { content, later, now, scenes, trustBytes } from '#pass/example'
 import { servePages } from '../../server/staticPages.ts'
@@ -31,7 +32,10 @@ beforeAll(async () => {
   app = Fastify()
   app.get('/pass/trust', (_request, reply) => {
     trustRequests += 1
-    return reply.header('cache-control', 'no-cache').type('application/cbor').send(Buffer.from(trust))
+    return reply
+      .headers({ 'cache-control': 'no-cache', [apiHeader]: 'same-origin' })
+      .type('application/cbor')
+      .send(Buffer.from(trust))
   })
   // Any unexpected request gets a 404, which the tests would notice.
   await servePages(app, inject('dist'))

@@ -98,8 +98,7 @@ export async function sendHttpRequest(url: string, { idleTimeout, ...options }: 
     if (!headers.has(apiHeader)) {
       if (response.ok) fail(new ForeignResponseError())
       emitTiming(undefined)
-    } else if (headers.get('cache-control') === 'no-store' && !headers.has('age'))
-      emitTiming({ date: headers.get('date'), asked, answered: Date.now() })
+    } else if (isFresh(headers)) emitTiming({ date: headers.get('date'), asked, answered: Date.now() })
   }
   extendedTimeouts.delete(key)
   const reader = status === 204 || status === 304 ? undefined : response.body?.getReader()
@@ -120,6 +119,10 @@ export async function sendHttpRequest(url: string, { idleTimeout, ...options }: 
   })
   return new Response(body, { headers, status })
 }
+
+/** Did the response come from the server just now? A proxy may add its own directives, and `Age: 0`. */
+const isFresh = (headers: Headers): boolean =>
+  /no-(store|cache)/.test(headers.get('cache-control') ?? '') && !(Number(headers.get('age')) > 0)
 
 /** Did the caller cancel its request? A signal from `timeoutSignal` does not count: it means that the server did not answer. */
 export const isCancelled = (signal: AbortSignal | null | undefined): boolean => signal?.aborted === true && !timeoutSignals.has(signal)

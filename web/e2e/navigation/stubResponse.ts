@@ -1,7 +1,7 @@
 /** Injects a fault into the test's server, where the browser and the replay both meet it. */
 import type { RequestListener } from 'node:http'
 import { onTestFinished } from 'vitest'
-import { type Operation, placeOf } from '#contract/operation'
+import { apiHeader, type Operation, placeOf } from '#contract/operation'
 import type { TestSite } from '../testSite.ts'
 import type { User } from './users.ts'
 
@@ -20,7 +20,7 @@ export function stubResponse(site: TestSite, { user, operation, status, body }: 
   server.removeAllListeners('request')
   server.on('request', (request, response) => {
     if (request.headers['x-post'] === user.post.id && request.url?.split('?')[0] === placeOf(operation))
-      response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
+      response.writeHead(status, { 'content-type': 'application/json', [apiHeader]: 'same-origin' }).end(JSON.stringify(body))
     else for (const listener of listeners) listener(request, response)
   })
   onTestFinished(() => {

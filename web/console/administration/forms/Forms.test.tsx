@@ -48,7 +48,7 @@ test('the reply list and the reply show an earlier answer with the words that it
   expect(textsOf('th')).toEqual(expect.arrayContaining(['金额（万元）', '面积（公顷）']))
   expect(textsOf('td')).toEqual(expect.arrayContaining(['2', '30（旧版本：面积（亩））']))
   await click(earlier)
-  await expect.poll(() => textsOf('.printed-reply dl > div')).toEqual(['金额（元）500', '面积（亩）30'])
+  await expect.poll(() => textsOf('[data-print=part] dl > div')).toEqual(['金额（元）500', '面积（亩）30'])
 })
 
 test('a correction is merged with the one that a colleague sent meanwhile', async () => {
@@ -74,7 +74,7 @@ test('a correction names the answers that it empties because their meaning chang
   await publish(office, designIn('万元', '亩'), { formId: id })
   await render(`/console/forms?view=sent&reply=${reply.id}`, user)
   await press('修改后重新提交')
-  await expect.poll(() => textsOf('.printed-reply .note p').at(-1)).toBe('以下字段或其选项、表格列的含义已变，请重新填写：金额（万元）')
+  await expect.poll(() => textsOf('[data-print=part] .note p').at(-1)).toBe('以下字段或其选项、表格列的含义已变，请重新填写：金额（万元）')
 })
 
 test('the designer shows a colleague’s changes and merges them by field', async () => {
