@@ -27,8 +27,7 @@ const replySeconds = 8
 /** A failed download is not repeated sooner, because it may fetch the whole file each time. */
 const retryMilliseconds = 3_600_000
 
-const hasNoReply = (error: unknown): boolean =>
-  (error as Error).name === 'AbortError' || (error instanceof Problem && error.code === 'OFFLINE')
+const hasNoReply = (error: unknown): boolean => error instanceof Problem && error.code === 'OFFLINE'
 
 function newSettings(): Settings {
   return { secret: newDisplaySecret(), lineup: null, clock: { lastContact: 0, ahead: 0 }, playbackFault: null }
@@ -113,7 +112,7 @@ export class Terminal {
     this.#isPolling = true
     try {
       const request = call(listTerminalBroadcasts, { secret: this.#state.secret })
-      this.#set({ broadcasts: (await this.#awaitReply(request, 'items')).items })
+      this.#set({ broadcasts: (await this.#awaitReply(request)).items })
     } catch (error) {
       // The next report makes the terminal forget everything.
       if (error instanceof Problem && error.code === 'NOT_PAIRED') this.wake()
@@ -184,14 +183,12 @@ export class Terminal {
 
   /**
    * Sets `isOnline` by the outcome of a request.
-   * @param field every reply of the platform has it, unlike the JSON of a gateway
    * @throws Problem
    */
-  async #awaitReply<T>(request: Promise<T>, field: keyof T): Promise<T> {
+  async #awaitReply<T>(request: Promise<T>): Promise<T> {
     const timer = setTimeout(() => this.#set({ isOnline: false }), replySeconds * 1000)
     try {
       const reply = await request
-      if (reply?.[field] === undefined) throw new Problem('OFFLINE', 0, '')
       this.#set({ isOnline: true })
       return reply
     } catch (error) {
@@ -203,7 +200,7 @@ export class Terminal {
   }
 
   async #isPaired(): Promise<boolean> {
-    const { code } = await this.#awaitReply(call(requestPairingCode, { secret: this.#state.secret }), 'code')
+    const { code } = await this.#awaitReply(call(requestPairingCode, { secret: this.#state.secret }))
     this.#set({ code })
     return code === null
   }
@@ -228,7 +225,7 @@ export class Terminal {
       fault: playbackFault ?? missing.map(({ id }) => downloadFaults[id]).find(Boolean) ?? null,
       plays,
     }
-    const answer = await this.#awaitReply(call(reportStatus, { secret, body }), 'lineup')
+    const answer = await this.#awaitReply(call(reportStatus, { secret, body }))
     const lastContact = Date.parse(answer.now)
     await this.#save({ lineup: answer.lineup ?? lineup, clock: { lastContact, ahead: lastContact - Date.now() } })
     // A play that has grown in the meantime is sent again.
