@@ -39,7 +39,7 @@ export class Tab {
     this.#origin = origin
   }
 
-  /** Loads a page anew. */
+  /** Navigates to a path with a full page load. */
   async open(path: string): Promise<void> {
     reportProgress()
     await this.#driver.navigate(this.#origin + path)

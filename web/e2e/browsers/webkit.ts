@@ -1,22 +1,12 @@
 /** Drives WebKitGTK over classic WebDriver, on a virtual screen. Its session is private, and so refuses Blobs in IndexedDB. */
 import assert from 'node:assert'
-import { once } from 'node:events'
 import { globSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
 import { vi } from 'vitest'
+import { findFreePort } from '../../../server/ports.ts'
 import { clickActions, type Engine, patiently, waitForOutput } from './driver.ts'
 
 /** Opening a page stands for a restart of the app, so the last page must end instead of waiting in the back/forward cache. */
 const browserFlags = ['--automation', '--autoplay-policy=allow', '--enable-page-cache=false']
-
-/** The driver cannot report a port that it has chosen itself. */
-async function findFreePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await once(server.close(), 'close')
-  return port
-}
 
 /** Sends a command: a POST if it has a body. */
 async function send<Result>(url: string, body?: object): Promise<Result> {
@@ -35,7 +25,8 @@ export const webkit: Engine = {
   async start(sandbox) {
     const screen = sandbox.run('Xvfb', ['-displayfd', '1', '-screen', '0', '1280x1000x24', '-nolisten', 'tcp'])
     const display = await waitForOutput(screen, /^(\d+)\n/m)
-    const port = await findFreePort()
+    // The driver cannot report a port that it has chosen itself.
+    const port = await findFreePort('127.0.0.1', 0)
     // The `proxy` capability hangs the driver.
     const proxy = `http://127.0.0.1:${sandbox.proxyPort}`
     sandbox.run('WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`], {

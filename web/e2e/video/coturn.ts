@@ -3,10 +3,11 @@ import { execFile, spawn, spawnSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
-import { type AddressInfo, connect, createServer } from 'node:net'
+import { type AddressInfo, connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { findFreePort } from '../../../server/ports.ts'
 
 export const hasCoturn = spawnSync('turnserver', ['--version']).error === undefined
 
@@ -27,10 +28,7 @@ export interface Coturn {
  * @throws Error if coturn exits
  */
 export async function startCoturn(): Promise<Coturn> {
-  const probe = createServer().listen(0, '127.0.0.1')
-  await once(probe, 'listening')
-  const { port } = probe.address() as AddressInfo
-  await once(probe.close(), 'close')
+  const port = await findFreePort('127.0.0.1', 0)
   const [folder, secret] = [await mkdtemp(join(tmpdir(), 'yigongli-coturn-')), randomUUID()]
   const shipped = await readFile(new URL('../../../deploy/linux/turnserver.conf', import.meta.url), 'utf8')
   const file = join(folder, 'turnserver.conf')
