@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { z } from 'zod'
 import { contracts, operations, tagsOf } from './index.ts'
 import { extendedSchemas } from './legacy/fields.ts'
-import type { Operation } from './operation.ts'
+import { acceptsIdempotencyKey, type Operation } from './operation.ts'
 import * as words from './schemas.ts'
 
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
@@ -145,19 +145,21 @@ const header = (name: string, required: boolean, description: string, schema: Js
   schema,
 })
 
-function headersOf({ access }: Operation): JsonObject[] {
+function headersOf(operation: Operation): JsonObject[] {
+  const { access } = operation
   if ('public' in access) return []
   if ('secret' in access)
     return [
       header('x-secret', true, '回执上的查询码，或对接系统的密钥 / the code on the receipt, or the key of a partner', { type: 'string' }),
     ]
   const post = { $ref: '#/components/parameters/post' }
-  if ('self' in access) return [post]
+  const shared = acceptsIdempotencyKey(operation) ? [post, { $ref: '#/components/parameters/idempotencyKey' }] : [post]
+  if ('self' in access) return shared
   const purpose = header('x-purpose', true, '查看用途，百分号编码，留痕 / purpose of the access, percent-encoded, audited', {
     type: 'string',
     maxLength: 600,
   })
-  return access.purpose === true ? [post, purpose] : [post]
+  return access.purpose === true ? [...shared, purpose] : shared
 }
 
 function bodyOf(schemas: SchemaCollector, operation: Operation): JsonObject {
@@ -269,6 +271,12 @@ export function openapi(included: readonly Operation[], moreContracts: readonly 
           type: 'string',
           format: 'uuid',
         }),
+        idempotencyKey: header(
+          'idempotency-key',
+          false,
+          '随机值；一小时内以相同的值重发同一请求，返回首次结果，不重复办理 / a random value; for an hour, the same request with the same value gets the first response and is not run again',
+          { type: 'string' },
+        ),
       },
       responses: {
         refused: {

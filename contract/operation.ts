@@ -129,6 +129,10 @@ export function operation<
 /** Every response of the platform's API has this header, and a gateway's page has not. It is a standard one, so proxies pass it on. */
 export const apiHeader = 'cross-origin-resource-policy'
 
+/** Is it a POST that changes records for a signed-in user? With the header `Idempotency-Key`, a retry gets the first response. */
+export const acceptsIdempotencyKey = ({ method, access, onlyReads, nameless, unlogged }: Operation): boolean =>
+  method === 'POST' && !('public' in access || 'secret' in access) && !onlyReads && !nameless && !unlogged
+
 /** Returns the operation's full URL path, with `:name` for path parameters. */
 export const placeOf = ({ path, root }: Pick<Operation, 'path' | 'root'>): string => (root === true ? path : `/api${path}`)
 

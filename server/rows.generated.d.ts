@@ -156,6 +156,11 @@ declare module './platform/db/rows.ts' {
       keySealed: Buffer
       bytes: number
     }
+    'platform.idempotent_request': {
+      fingerprint: Buffer
+      response: Buffer | null
+      expiresAt: string
+    }
     'platform.job_failure': {
       job: string
       item: string

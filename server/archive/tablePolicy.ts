@@ -87,7 +87,7 @@ const exclusions: Readonly<Record<string, string>> = {
     cases.calendar platform.event platform.file_hold persons.death persons.deceased persons.follow_up
     dues.total dues.counted dues.stale elections.missing_counter`,
   'temporary data; its results are exported': `identity imports sync papers library.upload_part live.segment partners.delivery
-    exhibition.kiosk_step announcements.delivery`,
+    exhibition.kiosk_step announcements.delivery platform.idempotent_request`,
   'settings or operating state of the installation': `cascades exchange setup sms status provisions.confirmation platform.attempt platform.daily_quota
     platform.job_failure platform.outgoing platform.pending_key platform.projection platform.rekeyed platform.video_room platform.video_stay
     platform.witness_end platform.syslog_cursor platform.backfill platform.consequence privacy.erasure site knowledge.confirmation`,

@@ -360,6 +360,7 @@ function platformJobs(options: AppOptions, { audit, files, digests, outgoing, lo
       cron: '30 19 * * *',
       async work(ctx) {
         await ctx.query(sql`delete from platform.attempt where window_start < platform.now() - interval '1 day'`)
+        await ctx.query(sql`delete from platform.idempotent_request where expires_at < platform.now()`)
         await ctx.query(sql`delete from platform.daily_quota where day < platform.today()`)
         await ctx.query(sql`delete from platform.one_time_code where expires_at < platform.now() - interval '1 day'`)
         await ctx.query(sql`delete from platform.job_failure where failed_at < platform.now() - interval '7 days'`)

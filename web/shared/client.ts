@@ -4,7 +4,7 @@ import type { Operation, ReturnsOf } from '#contract/operation'
 import { deviceId, loadLocal } from './device.ts'
 import { currentLanguage, translate } from './i18n.ts'
 import { ForeignResponseError, idleTimeouts, isCancelled, sendHttpRequest } from './request.ts'
-import { releaseRequestIds } from './requestId.ts'
+import { idempotencyKeyOf, keepIdempotencyKey, releaseIdempotencyKeys, releaseRequestIds } from './requestId.ts'
 
 /** A page must say which version it replaces, although the API lets a program leave that out. It is undefined for a new record. */
 type WithVersion<Body> = Body extends unknown
@@ -269,11 +269,15 @@ async function sendRequest<O extends Operation, T>(
   if (purpose !== undefined) headers['x-purpose'] = encodeURIComponent(purpose)
   if (secret !== undefined) headers['x-secret'] = secret
   if (body !== undefined) headers['content-type'] = body instanceof Blob ? 'application/octet-stream' : 'application/json'
+  const url = buildApiUrl(operation, where)
+  const isWrite = operation.method !== 'GET' && operation.onlyReads !== true
+  const key = isWrite && operation.method === 'POST' && operation.nameless !== true ? idempotencyKeyOf(url, body) : undefined
+  if (key !== undefined) headers['idempotency-key'] = key
   const wasOnline = navigator.onLine
   let problem: Problem | undefined
   let status = 0
   try {
-    const response = await sendHttpRequest(buildApiUrl(operation, where), {
+    const response = await sendHttpRequest(url, {
       method: operation.method,
       headers,
       body: body === undefined ? null : body instanceof Blob ? body : JSON.stringify(body),
@@ -284,6 +288,8 @@ async function sendRequest<O extends Operation, T>(
     if (response.ok) {
       const result = await read(response)
       releaseRequestIds(where.params)
+      // Re-authentication comes between an attempt and its retry.
+      if (isWrite && isBackground !== true && !url.includes('/proof')) releaseIdempotencyKeys()
       return result
     }
     status = response.status
@@ -292,6 +298,7 @@ async function sendRequest<O extends Operation, T>(
     if (isCancelled(signal)) throw new DOMException('', 'AbortError')
     if (error instanceof ForeignResponseError) status = 200
   }
+  if (key !== undefined && (problem === undefined || problem.status >= 500)) keepIdempotencyKey(url, body, key)
   if (problem === undefined) throw new Problem('OFFLINE', status, describeMissingResponse(operation, status, wasOnline))
   if (problem.status < 500) releaseRequestIds(where.params)
   if (problem.code === 'NOT_SIGNED_IN') for (const listener of signedOutListeners) listener()
@@ -302,13 +309,13 @@ async function sendRequest<O extends Operation, T>(
 }
 
 /**
- * A write without a response may have taken effect. Only a POST can then be repeated with another effect.
+ * A write without a response may have taken effect. Only an anonymous POST can then be repeated with another effect.
  * @param status of the response that came instead, or 0
  */
-function describeMissingResponse({ method, onlyReads }: Operation, status: number, wasOnline: boolean): string {
+function describeMissingResponse({ method, onlyReads, nameless }: Operation, status: number, wasOnline: boolean): string {
   if (status !== 0 && status < 500) return translate('shared.intercepted')
   if (method === 'GET' || onlyReads === true || !wasOnline) return translate('shared.notReached')
-  return translate(method === 'POST' ? 'shared.unconfirmedAction' : 'shared.unconfirmed')
+  return translate(method === 'POST' && nameless === true ? 'shared.unconfirmedAction' : 'shared.unconfirmed')
 }
 
 /**

@@ -147,6 +147,7 @@ export const platformTables: TableDefinition[] = [
     references: { account_id: personHistory },
   },
   { table: 'platform.attempt', placement: 'local', open: 'no persons' },
+  { table: 'platform.idempotent_request', placement: 'local', open: 'only the same request can find and decrypt a row' },
   {
     table: 'platform.agreement',
     placement: 'distributed',

@@ -7,7 +7,7 @@ import { Socket } from 'node:net'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest, type onRequestHookHandler } from 'fastify'
 import type { Logger } from 'pino'
 import { z } from 'zod'
-import { type Operation, placeOf } from '#contract/operation'
+import { acceptsIdempotencyKey, type Operation, placeOf } from '#contract/operation'
 import { deviceOf, identifyCaller, networkOf, queryOf } from './requestIdentity.ts'
 import { authorize } from '../operations/authorize.ts'
 import { GroupCommit } from '../load/groupCommit.ts'
@@ -40,6 +40,7 @@ import type { LowPriorityScheduler } from '../load/lowPriority.ts'
 import { Quota } from '../load/quota.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import type { Sessions } from '../auth/sessions.ts'
+import { runOnce } from './idempotencyKeys.ts'
 import { publicPdfHook } from './publicPdfs.ts'
 import { openStream } from './sse.ts'
 import { rateLimit, AnonymousRateLimiter } from '../load/rateLimit.ts'
@@ -267,13 +268,20 @@ function addRoute(app: FastifyInstance, deps: RouteDependencies, handler: RouteH
       )
     }
     const markDone = operation.nameless === true ? undefined : deps.lowPriority.claim()
-    const result = await run(call).finally(markDone)
+    const result = await runUnlessRepeated(request, call, extras.isPlainJson).finally(markDone)
     if (trafficClass === 'strangers') await reportPublicPdf(deps, operation, clientKeyOf(requester), extras.findPdfHash())
     setStandardHeaders(reply)
     if (operation.anySite === true) reply.headers({ 'access-control-allow-origin': '*', 'cross-origin-resource-policy': 'cross-origin' })
     if (extras.send()) return
     if (deps.checkAnswers) validateResponse(operation, result)
     reply.type('application/json; charset=utf-8').send(JSON.stringify(result))
+  }
+
+  function runUnlessRepeated({ headers }: FastifyRequest, call: Call<Operation>, isPlainJson: () => boolean): Promise<unknown> {
+    const key = headers['idempotency-key']
+    if (typeof key !== 'string' || !acceptsIdempotencyKey(operation)) return run(call)
+    const within: RunInTransaction = (work) => deps.turns.staff.run(clientKeyOf(call), () => transactWithRetry(deps.pool, work))
+    return runOnce({ secrets: deps.secrets, within }, { key, operation, call, isPlainJson }, () => run(call))
   }
 }
 

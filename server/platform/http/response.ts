@@ -13,7 +13,7 @@ export function createResponseBuffer(
   isSecure: boolean,
   request: FastifyRequest,
   reply: FastifyReply,
-): { answer: ResponseExtras; findPdfHash(): string | undefined; send(): boolean } {
+): { answer: ResponseExtras; findPdfHash(): string | undefined; isPlainJson: () => boolean; send(): boolean } {
   const cookies = new Map<string, string>()
   let content: { bytes: Buffer; mediaType: string } | undefined
   let file: FileOnDisk | undefined
@@ -43,6 +43,7 @@ export function createResponseBuffer(
       if (file?.mediaType === 'application/pdf') return file.sha256
       return content?.mediaType === 'application/pdf' ? hash('sha256', content.bytes) : undefined
     },
+    isPlainJson: () => cookies.size === 0 && content === undefined && file === undefined && !isEmpty,
     send() {
       for (const cookie of cookies.values()) reply.header('set-cookie', cookie)
       if (downloadName !== undefined) reply.header('content-disposition', contentDisposition(downloadName))

@@ -157,7 +157,7 @@ const schemas: Record<string, [owner: keyof typeof owners, name: string, tables:
   platform: [
     'operator',
     '平台基础',
-    'account=账号 consequence=变动的连带影响 external_identity=绑定的第三方账号 post=岗位 session=登录会话 sign_in_policy=登录策略 second_factor=两步验证方式 phone_key=简易登录绑定的手机 recovery_code=恢复码 factor_challenge=待完成的两步验证 audit=审计日志 event=业务事件 expired_notification=过期通知标识 agreement=双人复核 attempt=频率限制 daily_quota=每日查阅额度 blob=文件内容 file_key=文件密钥 pending_key=待清理文件 file_hold=文件引用 backfill=数据补齐任务 video_room=视频房间状态 video_stay=视频在线连接 file=文件 job_failure=任务失败记录 notification=消息通知 notification_choice=通知设置 one_time_code=短信验证码 outgoing=待发短信 projection=数据同步进度 push_subscription=推送订阅 rekeyed=密钥轮换进度 text_message=短信通知 trusted_key=受信任的公钥 withdrawal=公钥撤销记录 witness_end=审计存证位置 syslog_cursor=审计外送位置',
+    'account=账号 consequence=变动的连带影响 external_identity=绑定的第三方账号 post=岗位 session=登录会话 sign_in_policy=登录策略 second_factor=两步验证方式 phone_key=简易登录绑定的手机 recovery_code=恢复码 factor_challenge=待完成的两步验证 audit=审计日志 event=业务事件 expired_notification=过期通知标识 agreement=双人复核 attempt=频率限制 idempotent_request=防重复提交记录 daily_quota=每日查阅额度 blob=文件内容 file_key=文件密钥 pending_key=待清理文件 file_hold=文件引用 backfill=数据补齐任务 video_room=视频房间状态 video_stay=视频在线连接 file=文件 job_failure=任务失败记录 notification=消息通知 notification_choice=通知设置 one_time_code=短信验证码 outgoing=待发短信 projection=数据同步进度 push_subscription=推送订阅 rekeyed=密钥轮换进度 text_message=短信通知 trusted_key=受信任的公钥 withdrawal=公钥撤销记录 witness_end=审计存证位置 syslog_cursor=审计外送位置',
   ],
 }
 
