@@ -152,7 +152,42 @@ const firstVisitFiles = [
   'party-life/(attendance|ballots|duties|floating|meetingLabels|meetings|plans|record|study)',
   'portal/(identity|merge|notifications|packages|sync|tasks)',
 ]
-const firstVisitContract = new RegExp(`/contract/(${firstVisitFiles.join('|')})\\.ts$`.replaceAll('/', String.raw`[\\/]`))
+/** The small pure modules that it uses besides. */
+const firstVisitRules = [
+  'rules/(dates|enteredSchedules)',
+  'rules/party-life/(annualWork|dutiesSuggestion|gatheringKinds|phases)',
+  'search/(normalize|textMatch)',
+  'procedures/engine/person',
+]
+const firstVisitContract = new RegExp(
+  `/(contract/(${firstVisitFiles.join('|')})|${firstVisitRules.join('|')})\\.ts$`.replaceAll('/', String.raw`[\\/]`),
+)
+
+/** The rules, workflow engine, contract, calendar, passes, search and coordinates have no side effects, so a page gets only what it uses. */
+const pureModules =
+  /\/rules\/|\/procedures\/engine\/|\/contract\/([\w-]+\/)?\w+\.ts$|\/chinese-days\/|\/pass\/[^/]+\.ts$|(?<!portal)\/search\/[^/]+\.ts$|\/coordinateSystems\.ts$/
+
+/** Does an app's entry import this module statically? A path through a pure module does not count, because the build may drop it. */
+function isLoadedAtStart(id: string, app: string, context: Rolldown.ChunkingContext): boolean {
+  const entry = resolvePath(`${app}/main.tsx`).replaceAll('\\', '/')
+  const importers = new Set([id])
+  for (const importer of importers)
+    if (!pureModules.test(importer)) for (const next of context.getModuleInfo(importer)?.importers ?? []) importers.add(next)
+  return importers.has(entry) && !pureModules.test(id)
+}
+
+/**
+ * Bundles the shared code that the phone needs to start: `base` is what even the small verification page needs, and `shared` is the rest.
+ * Split by the apps that use each module, it would be twenty files that compress badly.
+ */
+const sharedStart: Rolldown.CodeSplittingGroup = {
+  tags: ['$initial'],
+  includeDependenciesRecursively: false,
+  name(id, context) {
+    if (/[\\/]web[\\/]mobile[\\/]/.test(id) || !isLoadedAtStart(id, 'mobile', context)) return null
+    return id.includes('@oxc-project') || isLoadedAtStart(id, 'verify', context) ? 'base' : 'shared'
+  },
+}
 
 /** Bundles the code that the console needs to start and that no other app imports. It would otherwise be seventy small files. */
 const consoleStart: Rolldown.CodeSplittingGroup = {
@@ -174,6 +209,20 @@ const demoSignIn: Rolldown.CodeSplittingGroup = {
   name: 'demoSignIn',
   includeDependenciesRecursively: false,
   test: /[\\/]shared[\\/]demo[\\/](DemoSignIn|OldDemoNotice|TourCards|signIn|tourStarts|translations|i18n[\\/]demo)\./,
+}
+
+/** Bundles the sign-in page's buttons for WeChat and the other providers, which would be six files. */
+const externalSignIn: Rolldown.CodeSplittingGroup = {
+  name: 'externalSignIn',
+  includeDependenciesRecursively: false,
+  test: /[\\/]administration[\\/](integrations[\\/](ExternalSignIn|authorize)|integrations|providerTerms)\.tsx?$/,
+}
+
+/** Bundles the news on the phone's home page, which would be four files. */
+const homeFeed: Rolldown.CodeSplittingGroup = {
+  name: 'homeFeed',
+  includeDependenciesRecursively: false,
+  test: /[\\/]mobile[\\/](home[\\/]HomeFeed|media[\\/]news[\\/](NewsCover|pictures|useFeed)|ui[\\/]feed[\\/]Feed)\.tsx?$/,
 }
 
 /** The intranet has a separate build, so that the extranet bundle contains none of its pages. */
@@ -213,18 +262,17 @@ export default defineConfig({
         // Bundle the small contract files together, which saves a phone 17 requests. Parts that 首页 does not need load with their own
         // pages.
         codeSplitting: {
-          groups: [{ name: 'contract', test: firstVisitContract, includeDependenciesRecursively: isIntranet }, consoleStart, demoSignIn],
+          groups: [
+            { name: 'contract', test: firstVisitContract, includeDependenciesRecursively: isIntranet },
+            sharedStart,
+            consoleStart,
+            demoSignIn,
+            externalSignIn,
+            homeFeed,
+          ],
         },
       },
-      // The rules, contract, calendar, pass, search and coordinate modules have no side effects, so each page includes only what it uses.
-      treeshake: {
-        moduleSideEffects: [
-          {
-            test: /\/rules\/|\/contract\/([\w-]+\/)?\w+\.ts$|\/chinese-days\/|\/pass\/[^/]+\.ts$|(?<!portal)\/search\/[^/]+\.ts$|\/coordinateSystems\.ts$/,
-            sideEffects: false,
-          },
-        ],
-      },
+      treeshake: { moduleSideEffects: [{ test: pureModules, sideEffects: false }] },
     },
   },
 })

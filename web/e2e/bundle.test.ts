@@ -1,5 +1,5 @@
 /**
- * The scripts and styles of a first visit to the phone app (visitor home, sign-in and home) total at most 200 KB compressed. The test
+ * The scripts and styles of a first visit to the phone app (visitor home, sign-in and home) have a size limit. The test
  * measures actual requests, so it catches a page that loads too much at once. It was seen to fail with a limit of 20 KB.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
@@ -36,6 +36,21 @@ test(`a first visit to the phone app fetches at most ${maxKilobytes} KB of gzipp
   console.log(`phone app, first visit: ${kilobytes.toFixed(1)} KB gzip in ${parts.length} files`)
   expect(parts.length).toBeGreaterThan(1)
   expect(kilobytes).toBeLessThanOrEqual(maxKilobytes)
+})
+
+test('the phone app loads the polyfills first in a browser that needs them', async () => {
+  const page = await site.open('/', { isNew: true }, (device) =>
+    device.addInitScript(() => {
+      for (const name of ['at', 'findLast', 'toReversed', 'toSorted', 'toSpliced', 'with']) Reflect.deleteProperty(Array.prototype, name)
+      Reflect.deleteProperty(Map, 'groupBy')
+      Reflect.deleteProperty(Object, 'hasOwn')
+    }),
+  )
+  await page.getByRole('link', { name: '登录', exact: true }).click()
+  await page.locator('.sign-in-demo summary').click()
+  await page.locator('.demo-people button').first().click()
+  await page.locator('.home-channels').waitFor()
+  expect(await page.evaluate(() => [Map.groupBy([1], String).size, [2, 1].toSorted((a, b) => a - b)])).toEqual([1, [1, 2]])
 })
 
 test('the console starts with at most 1.1 MB of script, before compression', () => {

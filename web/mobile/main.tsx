@@ -1,4 +1,3 @@
-import '../shared/polyfills.ts'
 import { lazy } from 'react'
 import { registerCasePanels } from '../shared/core/cases/casePanels.ts'
 import { isKiosk } from '../shared/device.ts'
@@ -16,26 +15,32 @@ import { registerMenus } from './ui/menu.ts'
 
 const Kiosk = lazy(async () => ({ default: (await import('./public-services/services/kiosk/Kiosk.tsx')).Kiosk }))
 
-if (!isKiosk) startOffline(hasUserInput, canQueueOnMobile)
-registerMenus(features)
-registerCasePanels(features)
-startBranding()
-watchInstallPrompt()
-void startWebApp({
-  name: 'mobile',
-  zh: { shared: zhShared, mobile: zhMobile },
-  english: async () => ({
-    shared: (await import('../shared/i18n/en/shared.json')).default,
-    mobile: (await import('../shared/i18n/en/mobile.json')).default,
-  }),
-  page: isKiosk ? (
-    <Kiosk>
+function start(): void {
+  if (!isKiosk) startOffline(hasUserInput, canQueueOnMobile)
+  registerMenus(features)
+  registerCasePanels(features)
+  startBranding()
+  watchInstallPrompt()
+  void startWebApp({
+    name: 'mobile',
+    zh: { shared: zhShared, mobile: zhMobile },
+    english: async () => ({
+      shared: (await import('../shared/i18n/en/shared.json')).default,
+      mobile: (await import('../shared/i18n/en/mobile.json')).default,
+    }),
+    page: isKiosk ? (
+      <Kiosk>
+        <Mobile />
+      </Kiosk>
+    ) : (
       <Mobile />
-    </Kiosk>
-  ) : (
-    <Mobile />
-  ),
-})
+    ),
+  })
+}
+
+// `Map.groupBy` is the newest of the polyfills. Current phones save their 9 KB, so no module above may use one while it loads.
+if ('groupBy' in Map) start()
+else void import('../shared/polyfills.ts').then(start)
 
 // Register after the first page has loaded, so that precaching for offline use does not delay it.
 window.addEventListener('load', () => void registerServiceWorker('/sw.js', '/'))

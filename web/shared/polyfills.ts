@@ -1,6 +1,6 @@
 /**
  * Only the language polyfills that the oldest supported browsers need. `npm run check` reports missing ones. Every app imports this file
- * first.
+ * first; the phone app does so only if it needs them, and tests for the newest one (mobile/main.tsx).
  */
 import 'core-js/modules/es.array.at'
 import 'core-js/modules/es.array.find-last'

@@ -9,6 +9,7 @@ import { FormError } from '../../ui/field/FormError.tsx'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { CheckboxChips } from '../../ui/field/CheckboxChips.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import '../../../shared/directory/members/sharedTranslations.ts'
 
 export function GroupsPane({ branchId }: { branchId: string }) {
   const t = useT()

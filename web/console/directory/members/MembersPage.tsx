@@ -29,6 +29,7 @@ import { type MemberListRow, useMemberColumns } from './columns.tsx'
 import { MemberLookup } from './MemberLookup.tsx'
 import { GroupsPane } from './GroupsPane.tsx'
 import { MemberPane } from './MemberPane.tsx'
+import '../../../shared/directory/members/sharedTranslations.ts'
 
 /** Lists the members (党员) of a branch or a whole subtree, with a detail pane. */
 export function MembersPage({ organisation }: { organisation: Organisation }) {

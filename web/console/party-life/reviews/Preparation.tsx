@@ -11,6 +11,7 @@ import { FormError } from '../../ui/field/FormError.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { pathToGathering } from '../../ui/urls.ts'
 import type { Review } from './review.ts'
+import '../../../shared/party-life/reviews/sharedTranslations.ts'
 
 export function Preparation({ review }: { review: Review }) {
   const t = useT()

@@ -14,6 +14,7 @@ import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { RuleExplanation } from '../../ui/list/RuleExplanation.tsx'
 import type { Review } from './review.ts'
 import { WithdrawReview } from './WithdrawReview.tsx'
+import '../../../shared/party-life/reviews/sharedTranslations.ts'
 
 export function ReviewStatus({ review }: { review: Review }) {
   const t = useT()

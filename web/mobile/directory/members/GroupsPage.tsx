@@ -13,6 +13,7 @@ import { Page } from '../../ui/Page.tsx'
 import { BottomSheet } from '../../ui/BottomSheet.tsx'
 import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import '../../../shared/directory/members/sharedTranslations.ts'
 
 export function GroupsPage() {
   const t = useT()

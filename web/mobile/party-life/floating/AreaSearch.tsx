@@ -11,6 +11,7 @@ import { Field } from '../../ui/Field.tsx'
 import { SearchSelect } from '../../ui/SearchSelect.tsx'
 import { NativeSelect } from '../../ui/NativeSelect.tsx'
 import { divisionName, padAreaCode } from './areaCodes.ts'
+import './translations.ts'
 
 /** Users type more characters to narrow the results. */
 const maxResults = 6

@@ -2,6 +2,7 @@
 import { dynamicKey, translate } from '../../../shared/i18n.ts'
 import { isInProvince, type Region } from '../../../shared/installation.ts'
 import { findTilePosition } from '../../../shared/directory/maps/tileLayout.ts'
+import './translations.ts'
 
 /** The name of a prefecture or district. Yunnan's prefectures have English names too. */
 export const divisionName = ({ code, name }: Region['divisions'][number]): string =>

@@ -28,6 +28,7 @@ import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { postHasPermission } from '../meetings/meeting/gathering.ts'
 import { type Review, useReviewYear } from './model.ts'
 import { WithdrawReview } from './WithdrawReview.tsx'
+import '../../../shared/party-life/reviews/sharedTranslations.ts'
 
 type Step = Review['preparation'][number]['step']
 

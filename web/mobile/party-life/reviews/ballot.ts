@@ -9,6 +9,7 @@ import { translate } from '../../../shared/i18n.ts'
 import { isRetryableProblem } from '../../../shared/offline/transport.ts'
 import { EncryptedStore } from '../../../shared/offline/encryptedStore.ts'
 import type { TokenRequest, Token } from './secrecy.ts'
+import './translations.ts'
 
 interface StoredBallot {
   organisationId: string

@@ -6,6 +6,7 @@ import { newId } from '../../device.ts'
 import { useLocalize, useT } from '../../i18n.ts'
 import { optionsFrom, type Questions, useFormValues } from '../../questions.ts'
 import { useAction, useOperation } from '../../query.ts'
+import './sharedTranslations.ts'
 
 export type Branch = ReturnsOf<typeof listGroups>
 export type Group = Branch['items'][number]
