@@ -9,6 +9,7 @@ import { useWakeLock } from '../shared/useWakeLock.ts'
 import { loadHall, type StoredHall, updateHall } from './files.ts'
 import { HallView } from './HallView.tsx'
 import { Header } from './Header.tsx'
+import { requestPersistentStorage } from '../shared/offline/persistence.ts'
 import { registerServiceWorker } from '../shared/worker/register.ts'
 
 const idleMilliseconds = 120_000
@@ -41,7 +42,7 @@ function useStoredHall(hallId: string): { stored: StoredHall | undefined; status
     // Browsers offer both only over HTTPS: starting without a network, and keeping the files when the disk fills up.
     if (window.isSecureContext) {
       void registerServiceWorker('/exhibition-sw.js', '/exhibition')
-      void navigator.storage?.persist()
+      void requestPersistentStorage()
     }
     return repeat(async () => {
       setStored(await loadHall(hallId))

@@ -8,6 +8,7 @@ import { AppErrorBoundary } from '../shared/AppErrorBoundary.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import { initTranslations } from '../shared/i18n.ts'
 import zhTv from '../shared/media/terminals/i18n/tv.zh.json'
+import { requestPersistentStorage } from '../shared/offline/persistence.ts'
 import { registerServiceWorker } from '../shared/worker/register.ts'
 import { moveFocusWithArrows } from './remote.ts'
 import { Terminal } from './terminal.ts'
@@ -38,8 +39,7 @@ void start()
 // Browsers offer both only over HTTPS: starting without a network, and keeping the films when the disk fills up.
 if (window.isSecureContext) {
   void registerServiceWorker('/tv-sw.js', '/tv')
-  // WebKitGTK has no `storage`.
-  void navigator.storage?.persist()
+  void requestPersistentStorage()
 }
 
 declare global {

@@ -14,7 +14,8 @@ async function createSyncLoop(commandIds: string[], details: Record<string, Part
   vi.resetModules()
   vi.stubGlobal('BroadcastChannel', undefined)
   const { EncryptedStore } = await import('./encryptedStore.ts')
-  const { startAccountSync, startOffline, sync } = await import('./offline.ts')
+  const { startOffline } = await import('./offline.ts')
+  const { startAccountSync, sync } = await import('./syncLoop.ts')
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   for (const name of ['window', 'document', 'navigator']) vi.stubGlobal(name, new EventTarget())
 

@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useSyncExternalStore } from 'react'
 import { useSession } from '../session.tsx'
 import { subscribeToSyncState, type SyncState, getSyncState } from './syncState.ts'
-import { startAccountSync } from './offline.ts'
+import { startAccountSync } from './syncLoop.ts'
 
 export const useSync = (): SyncState => useSyncExternalStore(subscribeToSyncState, getSyncState)
 

@@ -7,7 +7,7 @@ import { callForFile, Problem } from '../../../shared/client.ts'
 import { type AttachmentStore, uploadAttachment } from '../../../shared/core/cases/useFileUpload.ts'
 import { newId } from '../../../shared/device.ts'
 import { translate } from '../../../shared/i18n.ts'
-import { findOpenStore } from '../../../shared/offline/offline.ts'
+import { findOpenStore } from '../../../shared/offline/accountStore.ts'
 import { drawScaled, encodeJpeg } from '../../ui/photoCanvas.ts'
 
 /** The limits of `putFile`, checked here while the user can still choose another file. */

@@ -1,7 +1,7 @@
 import { getArticleFile } from '#contract/media/news'
 import { callForFile } from '../../../shared/client.ts'
 import { cachedFilePrefix } from '../../../shared/offline/encryptedStore.ts'
-import { findOpenStore } from '../../../shared/offline/offline.ts'
+import { findOpenStore } from '../../../shared/offline/accountStore.ts'
 
 export interface ArticleFile {
   articleId: string

@@ -1,7 +1,7 @@
 /** Describes an offline command for the user: “点名：3 人”, “请假”, “会议记录（主题党日：修水渠）”. */
 import { dynamicKey, type useT } from '../../../shared/i18n.ts'
 import type { PendingCommand } from '../../../shared/offline/syncProtocol.ts'
-import { findCommandGathering } from '../../../shared/offline/offline.ts'
+import { findCommandGathering } from '../../../shared/offline/accountStore.ts'
 import { isKnownCommand, type CommandVerb } from './kinds.ts'
 
 export function describeCommand(command: PendingCommand, t: ReturnType<typeof useT>): string {

@@ -16,7 +16,8 @@ import { call, Problem } from '../../../shared/client.ts'
 import { findRegion } from '../../../shared/installation.ts'
 import { loadLocal, saveLocal, accountListeners } from '../../../shared/device.ts'
 import { translate } from '../../../shared/i18n.ts'
-import { sync } from '../../../shared/offline/offline.ts'
+import { requestPersistentStorage } from '../../../shared/offline/persistence.ts'
+import { sync } from '../../../shared/offline/syncLoop.ts'
 import { type StoredBlob, toFile, toBytes } from '../../../shared/storedBlob.ts'
 import type { SelectedArea } from '../../party-life/floating/AreaSearch.tsx'
 import { openIndexedDb } from '../../../shared/openIndexedDb.ts'
@@ -197,7 +198,7 @@ export async function saveReportItem(item: StoredItem): Promise<void> {
   saveLocal('reports', 'yes')
   await write(item.id, item)
   if (!item.waits) return
-  if ('storage' in navigator) navigator.storage.persist().catch(() => {})
+  void requestPersistentStorage()
   void sendAll()
 }
 

@@ -5,7 +5,7 @@ import { type Attached, attachmentLimits } from '#procedures'
 import { call, Problem } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { openAccountStore } from '../../../../shared/offline/offline.ts'
+import { openAccountStore } from '../../../../shared/offline/accountStore.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { formatBytes } from '../../../../shared/formatBytes.ts'
 

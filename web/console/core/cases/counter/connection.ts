@@ -3,7 +3,6 @@ import { useEffect, useState } from 'react'
 import { getAgency } from '#contract/directory/agencies'
 import { call } from '../../../../shared/client.ts'
 import { timeoutSignal } from '../../../../shared/request.ts'
-import { registerServiceWorker } from './offlineMode.ts'
 
 const heartbeatMilliseconds = 15_000
 const timeoutMilliseconds = 10_000
@@ -18,19 +17,20 @@ export function useHeartbeat(agencyId: string): void {
   }, [agencyId])
 }
 
-/** Returns whether the service worker has stored the console's pages. An interrupted download restarts when the server is reachable. */
-export function usePagesCached(isReachable: boolean): boolean {
+/** Returns whether the service worker has stored the console's pages. */
+export function usePagesCached(): boolean {
   const [isCached, setCached] = useState(false)
   useEffect(() => {
     if (isCached || !('serviceWorker' in navigator)) return undefined
-    void navigator.serviceWorker.ready.then(() => navigator.serviceWorker.getRegistration('/console')).then(check)
-    const timer = setInterval(() => void (isReachable ? registerServiceWorker().then(check) : undefined), 3000)
+    void navigator.serviceWorker.ready.then(check)
+    const timer = setInterval(() => void check(), 3000)
     return () => clearInterval(timer)
 
     // The phone app's worker also covers /console, but does not store its pages.
-    function check(registration: ServiceWorkerRegistration | undefined): void {
+    async function check(): Promise<void> {
+      const registration = await navigator.serviceWorker.getRegistration('/console')
       if (registration?.active?.scriptURL.endsWith('/console-sw.js') === true) setCached(true)
     }
-  }, [isCached, isReachable])
+  }, [isCached])
   return isCached
 }

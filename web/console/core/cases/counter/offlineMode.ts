@@ -11,6 +11,7 @@ import { startOffline } from '../../../../shared/offline/offline.ts'
 import { useOfflineSync } from '../../../../shared/offline/useSync.ts'
 import { isServedByStationNode } from '../../../../shared/origin.ts'
 import { useSession } from '../../../../shared/session.tsx'
+import { registerServiceWorker } from '../../../../shared/worker/register.ts'
 
 export const isOfflineEnabled = (): boolean => loadLocal('counter') !== null || isServedByStationNode()
 
@@ -25,12 +26,8 @@ export function enableOfflineMode(): void {
     () => true,
     ({ id, offline }) => id === me.id || (offline === true && id.startsWith('assessments.')),
   )
-  if ('serviceWorker' in navigator) void registerServiceWorker()
+  void registerServiceWorker('/console-sw.js', '/console')
 }
-
-/** Starts to store the console's pages, unless that is done or under way. Resolves to undefined if it fails. */
-export const registerServiceWorker = (): Promise<ServiceWorkerRegistration | undefined> =>
-  navigator.serviceWorker.register('/console-sw.js', { scope: '/console' }).catch(() => undefined)
 
 /** Runs offline sync and connects to the station node, if any. Mount it inside the session. It renders nothing. */
 export function ConsoleOfflineSync(): null {

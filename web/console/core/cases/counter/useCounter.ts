@@ -7,7 +7,8 @@ import type { Answers } from '#procedures'
 import { call, type Input, type Problem } from '../../../../shared/client.ts'
 import { dayOf } from '../../../../shared/dates.ts'
 import { getSyncState } from '../../../../shared/offline/syncState.ts'
-import { act, dismissCommandNotice, openAccountStore } from '../../../../shared/offline/offline.ts'
+import { dismissCommandNotice, openAccountStore } from '../../../../shared/offline/accountStore.ts'
+import { act } from '../../../../shared/offline/offline.ts'
 import type { EncryptedStore } from '../../../../shared/offline/encryptedStore.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
 import { useToday } from '../../../ui/field/today.ts'
@@ -29,7 +30,7 @@ export function useCounter(accountId: string, officeId: string) {
   const [store, setStore] = useState<EncryptedStore | null>()
   const [kit, setKit] = useState<CounterCatalogue>()
   const [isKitCached, setKitCached] = useState(false)
-  const arePagesCached = usePagesCached(sync.reached)
+  const arePagesCached = usePagesCached()
   useHeartbeat(officeId)
   const [problem, setProblem] = useState<Problem>()
   const [slips, setSlips] = useState<readonly Slip[]>([])
