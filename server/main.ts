@@ -55,7 +55,7 @@ async function start(): Promise<void> {
   const address = await app.http.listen({ port: config.port, host: config.host })
   progress?.hide()
   // Browsers scope cookies by host, not by port. Different host names let a user sign in to both zones at once.
-  await printStartupBanner(app, config.zone === 'intranet' ? address : address.replace('127.0.0.1', 'localhost'), app.services.demo)
+  await printStartupBanner(app, config.zone === 'intranet' ? address : address.replace('127.0.0.1', 'localhost'), config.publicUrl)
   if (app.services.demo) completeDemo(url, app, modules)
 }
 
@@ -141,7 +141,7 @@ function startLocalWitness(config: Config): (() => WitnessEndpoint | undefined) 
 const featuredPhones = ['19900000001', '19900000021', '19900000034', '19900000071']
 
 /** Prints the front-end URLs and four demo users. */
-async function printStartupBanner(app: App, address: string, demo: boolean): Promise<void> {
+async function printStartupBanner(app: App, address: string, publicUrl: string | undefined): Promise<void> {
   const seconds = (performance.now() / 1000).toFixed(1)
   log(`\n一公里 Yigongli 已就绪（${seconds} 秒）/ is ready\n`)
   if (app.services.zone === 'intranet') log(`  内网办公 intranet console  ${address}/console`)
@@ -151,7 +151,8 @@ async function printStartupBanner(app: App, address: string, demo: boolean): Pro
     log(`  办公 console  ${address}/console`)
     log(`  大屏 screen   ${address}/screen`)
   }
-  if (demo) {
+  if (publicUrl !== undefined) log(`\n  用户请访问 / users open  ${publicUrl}`)
+  if (app.services.demo) {
     const people = await transact(
       app.jobsPool,
       (ctx) =>

@@ -26,7 +26,7 @@ import { trySandbox } from './sandbox.ts'
 import { assertDataFolder, assertTemporaryFolder } from './storage.ts'
 
 async function assertSyslogReachable(syslog: NonNullable<Config['syslog']>): Promise<void> {
-  await sendToSyslog(syslog, []).catch((cause: Error) => {
+  await sendToSyslog(syslog, [{ time: new Date().toISOString(), text: 'doctor' }], 'test').catch((cause: Error) => {
     const reason = cause.name === 'AbortError' ? '无响应 / no response' : cause.message
     throw new Error(
       `${reason}\n请核对 SYSLOG_URL 的协议、地址、端口，以及 SYSLOG_CA_FILE / check the protocol, host and port in SYSLOG_URL, and SYSLOG_CA_FILE`,
@@ -92,9 +92,9 @@ export async function checkInstallation(): Promise<void> {
   await check('数据目录和磁盘 / data folder and disk', () => assertDataFolder(settings.dataDir))
   const hasTemporaryFolder = await check('临时目录 / temporary folder', () => assertTemporaryFolder().then(() => true))
   const { s3, syslog } = settings
+  if (syslog !== undefined) await check('日志服务器 / syslog (SYSLOG_URL)', () => assertSyslogReachable(syslog))
   if (syslog?.protocol === 'udp')
-    console.log('  UDP 无法确认送达，请在日志服务器上核对 / UDP cannot confirm delivery; check on the syslog server')
-  else if (syslog !== undefined) await check('日志服务器 / syslog (SYSLOG_URL)', () => assertSyslogReachable(syslog))
+    console.log('  UDP 无法确认送达，请在日志服务器上查找 doctor / UDP cannot confirm delivery; look for “doctor” on the syslog server')
   if (s3 !== undefined) await check('对象存储 / object store', () => assertBucketWritable(s3))
   await check('数据库连接 / database connection', () => checkStoredData(settings))
   const isProduction = settings.keyFile !== undefined || settings.demo === false

@@ -1,6 +1,7 @@
 /** Jobs survive a killed worker, a server that was off, and a failing item. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { parseCronItems } from 'graphile-worker'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { createTestDatabase, type TestDatabase, resetClock } from '#test-app'
 import {
@@ -18,6 +19,7 @@ import {
 } from '#platform'
 import { createLogger } from '../runtime/log.ts'
 import { runJobs, sleepAfterBatch } from './jobs.ts'
+import { queueMissedRuns } from './missedRuns.ts'
 
 let database: TestDatabase
 let pool: Pool
@@ -114,6 +116,16 @@ test('after three days off, two starting workers run each missed job once, in th
   await Promise.all([startWorker(...jobs), startWorker(...jobs)])
   await expect.poll(() => query(sql`select from graphile_worker.jobs where queue_name = 'night'`)).toEqual([])
   expect(done).toEqual(['first', 'second'])
+})
+
+test('a schedule goes on after a clock that was eight hours ahead is corrected', async () => {
+  await query(sql`
+    insert into graphile_worker._private_known_crontabs (identifier, known_since, last_execution)
+    values ('test.minutely', platform.now() + interval '8 hours', platform.now() + interval '8 hours')`)
+  const schedules = parseCronItems([{ task: 'test.minutely', match: '* * * * *' }])
+  for (const minutes of [0, 1])
+    await transact(pool, (ctx) => queueMissedRuns(ctx, schedules), { now: new Date(Date.now() + minutes * 60_000) })
+  expect(await listQueued('test.minutely')).toHaveLength(1)
 })
 
 const items = [{ id: '1' }, { id: '0' }, { id: '2' }]

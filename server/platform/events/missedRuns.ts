@@ -1,4 +1,4 @@
-/** Catches up scheduled jobs after downtime. The queue's own backfill would add every missed run, but the latest does all the work. */
+/** Catches up scheduled jobs after downtime, or after the clock was set back. The queue's own backfill would add every missed run, but the latest does all the work. */
 import type { ParsedCronItem } from 'graphile-worker'
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
@@ -24,6 +24,10 @@ function findLatestRun(item: ParsedCronItem, after: number, now: number): Date |
 
 /** Queues the latest missed run of each schedule. Like the queue's scheduler it advances `last_execution`, so no run is added twice. */
 export async function queueMissedRuns(ctx: Context, schedules: readonly ParsedCronItem[]): Promise<void> {
+  // A clock that was ahead has left times in the future, and no schedule would run until then. The margin is for a cluster's clocks.
+  await ctx.query(sql`
+    update graphile_worker._private_known_crontabs set last_execution = ${ctx.now}, known_since = least(known_since, ${ctx.now})
+    where coalesce(last_execution, known_since) > ${ctx.now}::timestamptz + interval '2 minutes'`)
   const known = await ctx.query(sql<{ identifier: string; since: string }>`
     select identifier, coalesce(last_execution, known_since) as since from graphile_worker._private_known_crontabs`)
   for (const item of schedules) {

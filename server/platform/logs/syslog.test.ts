@@ -1,7 +1,7 @@
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
+import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -13,6 +13,7 @@ import type { SyslogSettings } from '../runtime/config.ts'
 import { createLogger } from '../runtime/log.ts'
 import { AccessLog } from './accessLog.ts'
 import { LineBuffer } from './lineBuffer.ts'
+import { sendToSyslog } from './syslog.ts'
 
 /** A local syslog server, which can be stopped and started on one port. */
 async function startReceiver(protocol: 'udp' | 'tcp') {
@@ -65,6 +66,17 @@ test.each(['udp', 'tcp'] as const)('lines wait while the %s server is down, and 
   await log.flush()
   await expect.poll(() => receiver.read('access'), { timeout: 3000 }).toHaveLength(1)
   expect((await log.status()).syslog).toMatchObject({ isConnected: true, droppedLines: 0 })
+})
+
+test.each([
+  ['hangs', (socket: Socket) => socket.pause()],
+  ['closes without reading, as when it wants a client certificate', (socket: Socket) => socket.resume().end()],
+])('audit events do not count as sent if the server %s', async (_what, treat) => {
+  const server = createServer({ allowHalfOpen: true }, (socket) => void treat(socket.unref())).listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  const settings = { protocol: 'tcp', host: '127.0.0.1', port: (server.address() as AddressInfo).port, ca: undefined } as const
+  await expect(sendToSyslog(settings, [{ time: '-', text: '{}' }], 'audit')).rejects.toThrow(/aborted|closed the connection/)
 })
 
 test('a long outage keeps 50,000 lines, counts the rest, and ends without a new request', async () => {

@@ -7,6 +7,8 @@ import { putChallenge, takeChallenge } from './challenges.ts'
 import { listFactors, type NewFactor, setFactorCounter } from './factors.ts'
 
 const stepMilliseconds = 30_000
+/** A step that was used further ahead than this comes from a wrong server clock. It must not lock the user out until that time. */
+const maxStepsAhead = 4
 
 /**
  * Names the server's time, because either clock may be wrong. It does not search for the offset that fits the code: that would tell a
@@ -50,7 +52,7 @@ export async function finishTotpEnrolment(ctx: Context, secrets: Secrets, code: 
 export async function verifyTotp(ctx: Context, secrets: Secrets, code: string): Promise<boolean> {
   for (const { id, kind, sealed, counter } of await listFactors(ctx)) {
     const step = kind === 'TOTP' ? await findTotpStep(secrets.open(sealed), code, ctx.now) : undefined
-    if (step === undefined || step <= counter) continue
+    if (step === undefined || (step <= counter && counter - step <= maxStepsAhead)) continue
     await setFactorCounter(ctx, id, step)
     return true
   }

@@ -105,6 +105,12 @@ test('a refused code names the server’s time, because that clock may be the wr
     expect(JSON.stringify(await staff.refusal(operation, { body: { code } }))).toMatch(new RegExp(`服务器时间为${hour}.*校准服务器`))
 })
 
+test('a code is accepted once after a server clock that was an hour ahead is corrected', async () => {
+  await change(sql`update platform.second_factor set counter = counter + 120 where account_id = ${staff.accountId}`)
+  await staff.call(factors.verifyFactor, { body: { code: app.nextCode } })
+  expect(await staff.refusal(factors.verifyFactor, { body: { code: app.nextCode } })).toMatchObject({ code: 'FACTOR_REFUSED' })
+})
+
 test('a second authenticator with the same name gets a number', async () => {
   await enrolTotp(staff)
   expect((await staff.call(factors.listFactors)).items.map(({ name }) => name)).toEqual(['动态口令', '动态口令 2'])
