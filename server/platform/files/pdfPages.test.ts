@@ -80,6 +80,11 @@ test.each<[string, PdfParts]>([
   expect((await sharp(page.picture).metadata()).height).toBe(800 + 192)
 })
 
+test('a page as long as an article keeps a readable width', async () => {
+  const { picture } = await render({ content: frame, height: 4000 })
+  expect(await sharp(picture).metadata()).toMatchObject({ width: 720, height: 7200 })
+})
+
 test('the invisible text of a recognised scan needs no font', async () => {
   const content = `${frame}3 Tr ${write('<04640465>')}`
   expect(await render({ content, font: namedFont('SimSun', 'Identity-H') })).toMatchObject({ isIncomplete: false })

@@ -2,6 +2,7 @@
 import { once } from 'node:events'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { PDFiumPage } from '@hyzyla/pdfium'
+import { chooseLongestEdge } from '#contract/portal/pictureSize'
 import { flattenPage, openPdf } from './pdfium/index.ts'
 import { hasMissingAnnotation, hasMissingGlyph, hasMissingImage, isDynamicForm } from './pdfium/missingContent.ts'
 import { noticeLines, renderNotice } from './pdfium/notice.ts'
@@ -26,7 +27,7 @@ const pageCount = document.getPageCount()
 /** Renders the page and closes it. */
 async function renderPage(page: PDFiumPage): Promise<RenderedPage> {
   const { originalWidth, originalHeight } = page.getOriginalSize()
-  const scale = longestEdge / Math.max(originalWidth, originalHeight)
+  const scale = chooseLongestEdge({ width: originalWidth, height: originalHeight }, longestEdge) / Math.max(originalWidth, originalHeight)
   const { width, height, data } = await page.render({ scale, render: 'bitmap', renderFormFields: true })
   const lacksAnnotation = hasMissingAnnotation(page)
   const flat = flattenPage(document, page)

@@ -19,6 +19,11 @@ test.each([
   expect(await sharp(content).metadata()).toMatchObject(size)
 })
 
+test('an anonymous scrolling screenshot keeps a readable width', async () => {
+  const { content } = await sanitizeFile(await picture(720, 4800).jpeg().toBuffer(), true)
+  expect(await sharp(content).metadata()).toMatchObject({ width: 720, height: 4800 })
+})
+
 test('a progressive JPEG has the lower limit, because it is decoded at full size', async () => {
   const jpeg = await picture(16, 16).jpeg({ progressive: true }).toBuffer()
   const frameHeader = jpeg.indexOf('ffc2', 0, 'hex')

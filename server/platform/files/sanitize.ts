@@ -1,4 +1,5 @@
 /** Detects an upload's type from its bytes, and removes location, device and author metadata from images, audio and video. */
+import { chooseLongestEdge } from '#contract/portal/pictureSize'
 import { loadSharp } from '../runtime/libraries.ts'
 import { assertNoTransaction } from '../db/transact.ts'
 import { domainError, DomainError } from '../runtime/errors.ts'
@@ -12,8 +13,6 @@ import { WorkerThread } from '../load/workerThread.ts'
 const maxAnonymousPixels = { jpeg: 50_000_000, other: 4_000_000 }
 /** Longest edge of a stored image, in pixels. A page of text stays readable, and a large image takes about a second. */
 const longestEdge = 3200
-/** In pixels. A scrolling screenshot keeps a readable width, up to the greatest length that WebP allows. */
-const longPicture = { shortEdge: 720, maxEdge: 16_383 }
 
 /** Audio and video are rewritten in a worker thread. */
 const mediaWorker = new WorkerThread<Uint8Array, StripResult>(new URL('./mediaMetadata.ts', import.meta.url), 'a recording', 15_000)
@@ -89,11 +88,6 @@ async function stripMediaMetadata(upload: Buffer, typeError: () => DomainError):
   })
 }
 
-function chooseLongestEdge({ width, height }: { width: number; height: number }): number {
-  const readableLength = Math.round((longPicture.shortEdge * Math.max(width, height)) / Math.min(width, height))
-  return Math.min(longPicture.maxEdge, Math.max(longestEdge, readableLength))
-}
-
 /** Re-encodes a picture: upright, not larger than needed, without EXIF, location or thumbnail. @throws DomainError FILE_NOT_READABLE */
 async function reencodeImage(bytes: Buffer, mediaType: string, isAnonymous = false): Promise<Buffer> {
   const sharp = loadSharp()
@@ -101,7 +95,7 @@ async function reencodeImage(bytes: Buffer, mediaType: string, isAnonymous = fal
     const source = sharp(bytes, { limitInputPixels: false, failOn: 'error' })
     const header = await source.metadata()
     assertPixelsWithin(header, isAnonymous ? maxAnonymousPixels[header.format === 'jpeg' ? 'jpeg' : 'other'] : maxPixelsOf(header))
-    const edge = isAnonymous ? longestEdge / 2 : chooseLongestEdge(header)
+    const edge = chooseLongestEdge(header, isAnonymous ? longestEdge / 2 : longestEdge)
     const image = source
       .autoOrient()
       .resize({ width: edge, height: edge, fit: 'inside', withoutEnlargement: true })

@@ -136,11 +136,9 @@ function findDirectionViolation(i: Import, from: string, to: string): string | u
   if (from === 'video') return i.specifier === '#contract/video' || isTest(i.from) ? undefined : 'video may import only #contract/video'
   if (from === 'platform') {
     if (isTest(i.from)) return undefined
-    return ['#contract/operation', '#contract/roles', '#contract/characters', '#contract/columnName', '#witness', '#video'].includes(
-      i.specifier,
-    )
-      ? undefined
-      : 'the platform may import only #contract/operation, #contract/roles, #contract/characters, #contract/columnName, #witness and #video'
+    const contractFiles = ['operation', 'roles', 'characters', 'columnName', 'portal/pictureSize']
+    const allowed = [...contractFiles.map((name) => `#contract/${name}`), '#witness', '#video']
+    return allowed.includes(i.specifier) ? undefined : `the platform may import only ${allowed.join(', ')}`
   }
   if (from === 'web') {
     if (i.to === definitions && !isTest(i.from)) return 'web must get procedure definitions from the API, not bundle them'

@@ -1,4 +1,6 @@
 /** Scales a photo down and re-encodes it, which also drops its metadata. */
+import { chooseLongestEdge } from '#contract/portal/pictureSize'
+
 const maxEdgePixels = 1600
 
 /**
@@ -9,9 +11,10 @@ export async function drawScaled(file: Blob, canvas: HTMLCanvasElement): Promise
   const image = new Image()
   image.src = URL.createObjectURL(file)
   await image.decode().finally(() => URL.revokeObjectURL(image.src))
-  const scale = Math.min(1, maxEdgePixels / Math.max(image.naturalWidth, image.naturalHeight))
-  canvas.width = Math.ceil(image.naturalWidth * scale)
-  canvas.height = Math.ceil(image.naturalHeight * scale)
+  const { naturalWidth: width, naturalHeight: height } = image
+  const scale = Math.min(1, chooseLongestEdge({ width, height }, maxEdgePixels) / Math.max(width, height))
+  canvas.width = Math.ceil(width * scale)
+  canvas.height = Math.ceil(height * scale)
   const context = canvas.getContext('2d')
   if (context === null) throw new Error('no canvas')
   // Use a white background, because JPEG turns transparent pixels black.
@@ -20,17 +23,13 @@ export async function drawScaled(file: Blob, canvas: HTMLCanvasElement): Promise
   context.drawImage(image, 0, 0, canvas.width, canvas.height)
 }
 
-/** Below this, the text of a long screenshot would be unreadable. */
-const minShortEdgePixels = 700
-
 /** Scales a large JPEG down. Returns any other file unchanged, also a damaged one, which the server checks. */
 export async function shrinkPhoto(file: File): Promise<File> {
   if (file.type !== 'image/jpeg') return file
   try {
     const canvas = document.createElement('canvas')
     await drawScaled(file, canvas)
-    const edges = [canvas.width, canvas.height]
-    if (Math.max(...edges) < maxEdgePixels || Math.min(...edges) < minShortEdgePixels) return file
+    if (Math.max(canvas.width, canvas.height) < maxEdgePixels) return file
     return new File([await encodeJpeg(canvas)], file.name, { type: file.type })
   } catch {
     return file

@@ -1,6 +1,7 @@
 /** Sends an applicant's papers to the intranet as pictures of their pages, so that no metadata or hidden text goes with them. */
 import { buffer } from 'node:stream/consumers'
 import { z } from 'zod'
+import { chooseLongestEdge } from '#contract/portal/pictureSize'
 import { type CaseDetail, readCaseDetail } from '#modules/core/cases'
 import { sendToOtherZone, sizeLimitBytes, type Stream } from '#modules/core/exchange'
 import {
@@ -77,8 +78,9 @@ async function renderPdf(pdf: Buffer): Promise<Rendering> {
 async function renderPhoto(photo: Buffer): Promise<Rendering> {
   assertNoTransaction('a photo')
   const sharp = loadSharp()
+  const edge = chooseLongestEdge(await sharp(photo).metadata(), longestEdge)
   const picture = await sharp(photo)
-    .resize({ width: longestEdge, height: longestEdge, fit: 'inside', withoutEnlargement: true })
+    .resize({ width: edge, height: edge, fit: 'inside', withoutEnlargement: true })
     .flatten({ background: '#fff' })
     .webp({ quality: 70, effort: 2 })
     .toBuffer()

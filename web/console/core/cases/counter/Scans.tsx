@@ -1,6 +1,7 @@
 /** Scanned pages with their order and size. They are stored encrypted on this computer and uploaded just before their case. */
 import { useEffect, useId, useState } from 'react'
 import { putFile } from '#contract/portal/files'
+import { chooseLongestEdge } from '#contract/portal/pictureSize'
 import { type Attached, attachmentLimits } from '#procedures'
 import { call, Problem } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
@@ -21,7 +22,7 @@ const maxBytes = 20 * 1024 * 1024
 async function prepareScan(file: File): Promise<Blob> {
   if ((await file.slice(0, 5).text()) === '%PDF-' && file.size <= maxBytes) return new Blob([file], { type: 'application/pdf' })
   const image = await createImageBitmap(file)
-  const scale = Math.min(1, longestEdge / Math.max(image.width, image.height))
+  const scale = Math.min(1, chooseLongestEdge(image, longestEdge) / Math.max(image.width, image.height))
   const canvas = new OffscreenCanvas(Math.ceil(image.width * scale), Math.ceil(image.height * scale))
   const context = canvas.getContext('2d')
   if (context === null) throw new Error('no canvas')
