@@ -9,7 +9,7 @@ import { openDemoApp } from '../../server/test/harness/demoApp.ts'
 import { signInByName } from '../../server/test/harness/person.ts'
 import { createSandbox } from './browsers/driver.ts'
 import { firefox } from './browsers/firefox.ts'
-import { holdMeeting, saveConsoleForm, type Scene, signIn, watchFilm, writeOffline } from './browsers/story.ts'
+import { holdMeeting, printList, saveConsoleForm, type Scene, signIn, watchFilm, writeOffline } from './browsers/story.ts'
 import { Tab } from './browsers/tab.ts'
 import { webkit } from './browsers/webkit.ts'
 import { startFaultProxy } from './faultProxy.ts'
@@ -35,5 +35,6 @@ for (const engine of [firefox, webkit]) {
     await writeOffline(scene, gatheringId)
     await watchFilm(scene)
     await saveConsoleForm(scene)
+    await printList(scene)
   })
 }

@@ -133,6 +133,18 @@ describe('in current Chromium', () => {
     await expectPrintout('console/party-life/study/BranchLedger.tsx', button(page), { has: ['隔界村', `${year}年学习台账`, '盘文亮'] })
   })
 
+  test('a committee prints its roster in few sheets, and its calendar with every gathering', async () => {
+    const town = demoId('committee', '532530102000')
+    const page = await openDesk('周丽萍', '')
+    await page.locator('.rail').waitFor()
+    await show(page, `/o/${town}/members`, 'tr[data-id]')
+    const sheets = await expectPdf(page, 'roster', { has: ['正式党员'] })
+    expect(sheets).toBeLessThanOrEqual(Math.ceil((await page.locator('tr[data-id]').count()) / 14))
+    await show(page, `/o/${town}/gatherings`, '.month-line')
+    const [first = '', ...lines] = await page.locator('.month-line').allTextContents()
+    await expectPdf(page, 'calendar', { has: [first, ...lines, await page.locator('.calendar-head h2').innerText()], lacks: ['另有'] })
+  })
+
   test('the sender and a recipient print a notice without its receipts', async () => {
     const [id, text] = [randomUUID(), '请各支部排查河道和低洼住房。']
     const audience = { organisationIds: [village], includesBelow: false, kinds: [], roles: ['BRANCH_SECRETARY'] }

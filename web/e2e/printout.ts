@@ -18,14 +18,18 @@ const screenshotDir = new URL('../../test-results/screenshots/', import.meta.url
 /** NFKC, because a font may map a Chinese character to the radical that looks the same. */
 const normalize = (text: string): string => text.normalize('NFKC').replaceAll(/\s/g, '')
 
-/** Prints the page as Ctrl+P would, and checks the PDF. PICTURES=1 saves it as `print-<name>.pdf`. */
-export async function expectPdf(page: Page, name: string, { has, lacks = [], pages }: Expected): Promise<void> {
+/** Prints the page as Ctrl+P would, and checks the PDF. PICTURES=1 saves it as `print-<name>.pdf`. @returns the number of sheets */
+export async function expectPdf(page: Page, name: string, expected: Expected): Promise<number> {
   await page.emulateMedia({ media: null })
   const pdf = await page.pdf({ preferCSSPageSize: true })
+  return expectPdfText(pdf, page.context().browser()?.version().startsWith('92.') === true ? `old-${name}` : name, expected)
+}
+
+/** Like `expectPdf`, for a PDF from another browser. */
+export async function expectPdfText(pdf: Buffer, name: string, { has, lacks = [], pages }: Expected): Promise<number> {
   if ((process.env['PICTURES'] ?? '') !== '') {
-    const age = page.context().browser()?.version().startsWith('92.') === true ? 'old-' : ''
     await mkdir(screenshotDir, { recursive: true })
-    await writeFile(new URL(`${age}print-${name}.pdf`, screenshotDir), pdf)
+    await writeFile(new URL(`print-${name}.pdf`, screenshotDir), pdf)
   }
   const sheets = execFileSync('pdftotext', ['-raw', '-', '-'], { input: pdf, encoding: 'utf8' }).split('\f').slice(0, -1).map(normalize)
   const text = sheets.join('')
@@ -33,6 +37,7 @@ export async function expectPdf(page: Page, name: string, { has, lacks = [], pag
   for (const part of has) expect.soft(text, name).toContain(normalize(part))
   for (const part of lacks) expect.soft(text, name).not.toContain(normalize(part))
   if (pages !== undefined) expect.soft(sheets, name).toHaveLength(pages)
+  return sheets.length
 }
 
 /**

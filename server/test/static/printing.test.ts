@@ -54,6 +54,13 @@ test('no style sheet hides the page around a printout by itself', () => {
   expect(files, 'use usePrintArea of web/shared/print.ts').toEqual([])
 })
 
+test('a rule for narrow windows hides nothing on paper, which Firefox counts as 673 pixels wide', () => {
+  const files = readAll('{console,intranet,shared}/**/*.css')
+    .filter(({ text }) => text.match(/^@media \((width <|max-width)[^]*?\n\}/gm)?.some((rules) => rules.includes('display: none')))
+    .map(({ file }) => file)
+  expect(files, 'write @media screen and (…)').toEqual([])
+})
+
 test('every print button has a test of its PDF, and every such test has a button', () => {
   const tested = readAll('e2e/**/*.ts').flatMap(({ text }) =>
     Array.from(text.matchAll(/expectPrintout\(\s*'([^']+)'/g), ([, file]) => file),

@@ -17,6 +17,8 @@ export interface Driver {
   click(x: number, y: number): Promise<void>
   /** @param selector of a file input */
   chooseFile(selector: string, path: string): Promise<void>
+  /** Prints the page on A4, if the browser can. @returns the PDF */
+  print?(): Promise<Buffer>
 }
 
 export interface Engine {

@@ -105,6 +105,10 @@ export const firefox: Engine = {
       navigate: (url) => send('browsingContext.navigate', { context, url, wait: 'interactive' }),
       evaluate: async (expression) => (await evaluate(expression)).value,
       click: (x, y) => send('input.performActions', { context, actions: clickActions(x, y) }),
+      async print() {
+        const { data } = await send<{ data: string }>('browsingContext.print', { context, page: { width: 21, height: 29.7 } })
+        return Buffer.from(data, 'base64')
+      },
       async chooseFile(selector, path) {
         const { sharedId } = await evaluate(`document.querySelector(${JSON.stringify(selector)})`)
         await send('input.setFiles', { context, element: { sharedId }, files: [path] })

@@ -11,6 +11,7 @@ import { type App, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import type { Person } from '../../../server/test/harness/person.ts'
 import type { FaultProxy } from '../faultProxy.ts'
+import { expectPdfText } from '../printout.ts'
 import type { Tab } from './tab.ts'
 
 export interface Scene {
@@ -144,4 +145,14 @@ export async function saveConsoleForm({ recorder, tab }: Scene): Promise<void> {
   await tab.fill('地点', '村委会')
   await tab.click('保存')
   await expect.poll(() => recorder.call(getGathering, { params })).toMatchObject({ place: '村委会' })
+}
+
+/** Firefox lays a sheet out as a narrow window, in which an open record would replace its list. */
+export async function printList({ tab }: Scene): Promise<void> {
+  await tab.open(`/console/o/${organisationId}/members`)
+  await tab.click('盘文亮', 'tr[data-id] td')
+  await tab.waitUntil(() => document.querySelector('.beside-record') !== null)
+  const pdf = await tab.print()
+  // Its PDFs map few Chinese characters back to text.
+  if (pdf !== undefined) await expectPdfText(pdf, 'firefox-members', { has: ['199****0001', '199****0002'], pages: 1 })
 }

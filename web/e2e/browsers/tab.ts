@@ -92,6 +92,11 @@ export class Tab {
     }, text)
   }
 
+  /** @returns the page as a PDF, or undefined if the browser cannot print */
+  async print(): Promise<Buffer | undefined> {
+    return this.#driver.print?.()
+  }
+
   /** @param selector of a file input */
   async chooseFile(selector: string, path: string): Promise<void> {
     await this.waitUntil((input) => document.querySelector(`${input}:enabled`) !== null, selector)

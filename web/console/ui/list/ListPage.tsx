@@ -119,7 +119,12 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
           />
           {children}
           {shownFilters && list.request.data && (
-            <PrintHeader filters={shownFilters} asOf={list.request.dataUpdatedAt} count={list.request.data.items.length} />
+            <PrintHeader
+              filters={shownFilters}
+              asOf={list.request.dataUpdatedAt}
+              count={list.request.data.items.length}
+              isPartial={list.request.hasNextPage === true}
+            />
           )}
           <div className="list-body">
             <QueryTable
@@ -138,7 +143,7 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
 }
 
 /** Renders a print-only header: the filters, the user's name and the time of the data. */
-function PrintHeader({ filters, asOf, count }: { filters: Filters; asOf: number; count: number }) {
+function PrintHeader({ filters, asOf, count, isPartial }: { filters: Filters; asOf: number; count: number; isPartial: boolean }) {
   const t = useT()
   const { name } = useSession().me
   const { from, until } = filters.values
@@ -153,7 +158,7 @@ function PrintHeader({ filters, asOf, count }: { filters: Filters; asOf: number;
         </p>
       )}
       <p>{t('console.printed.filters', { filters: describeFilters(filters).join(' · ') || t('console.printed.noFilters') })}</p>
-      <p>{t('console.printed.by', { name, time: formatTimestamp(asOf), count })}</p>
+      <p>{t(isPartial ? 'console.printed.partBy' : 'console.printed.by', { name, time: formatTimestamp(asOf), count })}</p>
     </div>
   )
 }

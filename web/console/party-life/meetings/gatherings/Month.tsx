@@ -95,8 +95,14 @@ export function Month({ month, counts, gatherings, chosen, named, onMonth, onDay
                       <i style={{ width: `${(100 * count) / Math.max(...counts.values())}%` }} />
                     </span>
                   )}
-                  {rows.slice(0, maxItemsPerDay).map((row) => (
-                    <span className="month-line" key={row.id} data-tone={stateTones[row.state]} data-state={row.state}>
+                  {rows.map((row, n) => (
+                    <span
+                      className="month-line"
+                      key={row.id}
+                      data-tone={stateTones[row.state]}
+                      data-state={row.state}
+                      data-rest={n < maxItemsPerDay ? undefined : ''}
+                    >
                       {row.imported !== true && <time>{formatTime(row.plannedStart, language)}</time>}{' '}
                       {named ? `${row.organisationName} ${row.title}` : row.title}
                     </span>
