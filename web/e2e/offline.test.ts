@@ -3,6 +3,7 @@
  * is recorded exactly once. The status bar shows pending commands, and sign-out warns before deleting them.
  */
 import type { Page } from 'playwright-core'
+import sharp from 'sharp'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { projectionLag, sql, transact } from '#platform'
 import { createTaggedAudio } from '../../server/test/fixtures/audio.ts'
@@ -222,7 +223,7 @@ test('after a truncated response, the command stays pending and is resent automa
   }
 })
 
-test('a voice note that an earlier release queued is encrypted, and then sent', async () => {
+test('a voice note that an earlier release queued moves to the outbox, and is sent', async () => {
   const { gatheringId, path, page } = await beginLecture(await site.openAs('白云芬', '/', { offline: false }), '巡边路上的党课')
   const member = await site.openAs('盘文亮', '/', { offline: false })
   const { accountId: owner } = await callApi<{ accountId: string }>(member, 'GET', '/me')
@@ -246,13 +247,105 @@ test('a voice note that an earlier release queued is encrypted, and then sent', 
   await member.route('**/api/files/**', (route) => route.abort())
   await member.goto(`${site.url}${page}/patrol`)
   await member.locator('.recording [role=status]').waitFor()
-  expect(await readObjectStore(member, 'note', 'way')).toEqual([])
-  const queued = await readObjectStore(member, 'words', 'voice-notes')
-  expect(queued).toHaveLength(2)
-  expect(JSON.stringify(queued)).not.toMatch(/audio-marker|界碑|object Blob/)
+  await expect.poll(() => readObjectStore(member, 'note', 'way')).toEqual([])
+  expect(JSON.stringify(await readObjectStore(member, 'outbox'))).not.toMatch(/audio-marker|界碑|object Blob/)
 
   await member.unrouteAll()
   await member.reload()
-  await member.getByText(text).waitFor()
-  expect(await readObjectStore(member, 'words', 'voice-notes')).toEqual([])
+  await expect.poll(() => listContributions(member, path)).toMatchObject([{ text, file: { fileId: id } }])
+})
+
+const listContributions = async (page: Page, path: string) => (await callApi<{ contributions: object[] }>(page, 'GET', path)).contributions
+
+test('a voice note whose upload fails counts as pending, and is sent from another page', async () => {
+  const { path, page } = await beginLecture(await site.openAs('白云芬', '/', { offline: false }), '界桩旁的党课')
+  const member = await site.openAs('盘文亮', `${page}/patrol`, { offline: false })
+  await member.getByRole('button', { name: '录制语音' }).click()
+  const stop = member.getByRole('button', { name: '结束录音' })
+  await stop.waitFor()
+  await stop.click({ delay: 700 })
+  await member.route('**/api/files/**', (route) => route.abort())
+  await member.getByRole('button', { name: '提交发言' }).click()
+  await member.getByText('1 条已保存到本机').waitFor()
+  await saveScreenshot(member, 'offline-voice')
+  await member.goto(`${site.url}/sync`)
+  await member.getByText('待同步 1 项').waitFor()
+  await member.unrouteAll()
+  await member.reload()
+  await expect.poll(() => listContributions(member, path)).toMatchObject([{ file: { mediaType: expect.stringContaining('webm') } }])
+})
+
+test('an application keeps a long screenshot whose upload fails, and sends it later at a readable width', async () => {
+  const phone = await site.openAs('李阿香', '/services/service.low-income-family/apply', { offline: false })
+  const buffer = await sharp({ create: { width: 1080, height: 7200, channels: 3, background: '#7a9' } })
+    .jpeg()
+    .toBuffer()
+  await phone.route('**/api/files/**', (route) => route.abort())
+  const next = phone.locator('.foot button').last()
+  while (!(await next.innerText()).includes('提交')) {
+    const question = await phone.locator('main').innerText()
+    if (await phone.locator('.file-choice').count()) {
+      await phone.locator('input[type=file]').first().setInputFiles({ name: '收入证明.jpg', mimeType: 'image/jpeg', buffer })
+      await phone.locator('.attached li').first().waitFor()
+    } else await answerQuestion(phone)
+    await next.click()
+    await expect.poll(() => phone.locator('main').innerText()).not.toBe(question)
+  }
+  await next.click()
+  await phone.getByRole('heading', { name: '已保存到本机，联网后自动提交' }).waitFor()
+  await phone.unrouteAll()
+  await phone.reload()
+  await phone.getByText(/当前由.*办理/).waitFor()
+  const { items } = await callApi<{ items: { id: string }[] }>(phone, 'GET', '/me/cases')
+  const [, fileId] = /"fileId":"(.+?)"/.exec(JSON.stringify(await callApi(phone, 'GET', `/me/cases/${items[0]?.id}`))) ?? []
+  const size = await phone.evaluate(async (url) => {
+    const { width, height } = await createImageBitmap(
+      await (await fetch(url, { headers: { 'x-device-id': localStorage['yigongli.device'] } })).blob(),
+    )
+    return [width, height]
+  }, `/api/files/${fileId}/content`)
+  expect(size).toEqual([720, 4800])
+})
+
+/** Gives a valid answer to each open field of an application's page. */
+async function answerQuestion(phone: Page): Promise<void> {
+  if (await phone.getByRole('radio').count()) await phone.getByRole('radio').first().check()
+  const samples = Object.entries({
+    居住地: '金水河村',
+    账号: '6230000000001234',
+    身份证: '530000194101027774',
+    手机: '19800000001',
+    电话: '19800000001',
+  })
+  for (const field of await phone.getByRole('main').locator('textarea, input:not([type=radio], [type=checkbox])').all()) {
+    if ((await field.inputValue()) !== '') continue
+    const label = await field.evaluate((input: HTMLInputElement) => input.labels?.[0]?.innerText ?? '')
+    await field.fill(samples.find(([word]) => label.includes(word))?.[1] ?? '3')
+    if (label.includes('居住地'))
+      await phone
+        .getByRole('button', { name: /金水河村/ })
+        .first()
+        .click()
+  }
+}
+
+test('a console form shows why a submit failed, and what became of a first attempt whose reply was lost', async () => {
+  const page = await site.openAs('杨志强', '/console/live', { size: 'console', offline: false })
+  await page.setViewportSize({ width: 1366, height: 700 })
+  await page.getByRole('button', { name: '新建直播' }).click()
+  const form = page.getByRole('form', { name: '新建直播' })
+  await form.getByLabel('直播主题').fill('明天的直播')
+  await form.getByLabel('主讲人').fill('陈老师')
+  await page.route('**/broadcasts/*', (route) => route.fetch().then(() => route.abort()), { times: 1 })
+  await form.getByRole('button', { name: '发布预告' }).click()
+  const isInView = (alert: Element) => {
+    const { x, y, height } = alert.getBoundingClientRect()
+    return alert.contains(document.elementFromPoint(x + 20, y + height / 2))
+  }
+  await expect.poll(() => form.getByRole('alert').filter({ hasText: '尚未确认是否保存' }).evaluate(isInView)).toBe(true)
+  await form.getByLabel('直播主题').fill('后天的直播')
+  await form.getByRole('button', { name: '发布预告' }).click()
+  await form.getByText('该记录此前已保存').waitFor()
+  await page.getByText('明天的直播').waitFor()
+  await saveScreenshot(page, 'offline-saved-earlier')
 })

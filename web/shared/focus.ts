@@ -31,11 +31,18 @@ export function rememberFocus(): () => void {
 /** How many frames to wait for an error to render: one second, or longer on a slow phone. */
 const maxFrames = 60
 
-/** Scrolls the first error into view, because it may be far above the submit button. */
+/** Finds the message of a failed submit if it is out of view, or covered by the form's fixed buttons. */
+const findHiddenFormError = (): Element | undefined =>
+  [...document.querySelectorAll('form [role="alert"]')].find((alert) => {
+    const { x, y, width, height } = alert.getBoundingClientRect()
+    return width > 0 && !alert.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+  })
+
+/** Scrolls the first error into view, because it may be far from the submit button. */
 export function scrollToError(): void {
   const show = (frames: number) => {
-    const invalid = document.querySelector('[aria-invalid="true"], .bad[role="alert"]')
-    if (invalid !== null) invalid.scrollIntoView({ block: 'center' })
+    const error = document.querySelector('[aria-invalid="true"], .bad[role="alert"]') ?? findHiddenFormError()
+    if (error) error.scrollIntoView({ block: 'center' })
     else if (frames > 0) requestAnimationFrame(() => show(frames - 1))
   }
   // Skip the first frame, in which the page re-renders.

@@ -117,8 +117,8 @@ export function useAsyncAction<In, Out>(work: (input: In) => Promise<Out>) {
     onSuccess: () => queries.invalidateQueries(),
     onError({ code }) {
       scrollToError()
-      // The first error has created an approval request. After the second, the page shows what another user has saved.
-      return code === 'AGREEMENT_NEEDED' || code === 'STALE_VERSION' ? queries.invalidateQueries() : undefined
+      // The first error has created an approval request. After the others, the page shows what was saved meanwhile.
+      return ['AGREEMENT_NEEDED', 'STALE_VERSION', 'ID_TAKEN'].includes(code) ? queries.invalidateQueries() : undefined
     },
     onSettled: (_done, _problem, _input, restoreFocus) => restoreFocus?.(),
   })

@@ -2,6 +2,7 @@
 import { heartbeatSeconds, listTerminalBroadcasts, maxPlaysPerReport, reportStatus, requestPairingCode } from '#contract/media/terminals'
 import { call, Problem } from '../shared/client.ts'
 import { newDisplaySecret } from '../shared/displaySecret.ts'
+import { timeoutSignal } from '../shared/request.ts'
 import { type Broadcast, secondsUntilNextPoll } from './broadcasts.ts'
 import { downloadNextPart, isUnreachable, refreshCaptions } from './download.ts'
 import { isLicensed, listShowings } from './schedule.ts'
@@ -21,7 +22,8 @@ export interface TerminalState extends Settings {
 }
 
 const pairingPollSeconds = 3
-const reconnectSeconds = 30
+/** From the start of a failed request to the next one. */
+const reconnectSeconds = 25
 /** Without a reply for this long the terminal shows that it is offline. A later reply still counts. */
 const replySeconds = 8
 /** A failed download is not repeated sooner, because it may fetch the whole file each time. */
@@ -91,7 +93,8 @@ export class Terminal {
 
   /** Reports if that is due, and fetches one part of a film. @returns the seconds to wait before the next step */
   async step(): Promise<number> {
-    const isReportDue = performance.now() >= this.#reportDue
+    const started = performance.now()
+    const isReportDue = started >= this.#reportDue
     if (isReportDue) this.#reportDue = performance.now() + heartbeatSeconds * 1000
     try {
       if (this.#state.lineup === null && !(await this.#isPaired())) return pairingPollSeconds
@@ -102,7 +105,7 @@ export class Terminal {
       this.#set({ code: null, download: null, ...(hasNoReply(error) && { isOnline: false }) })
       this.#reportDue = performance.now() + 1
       await this.#deleteOldFiles().catch(() => {})
-      return reconnectSeconds
+      return Math.max(1, Math.ceil(reconnectSeconds - (performance.now() - started) / 1000))
     }
   }
 
@@ -110,15 +113,16 @@ export class Terminal {
   async pollBroadcasts(): Promise<void> {
     if (this.#state.lineup === null || this.#isPolling || performance.now() < this.#pollDue) return
     this.#isPolling = true
+    const started = performance.now()
     try {
-      const request = call(listTerminalBroadcasts, { secret: this.#state.secret })
+      const request = call(listTerminalBroadcasts, { secret: this.#state.secret }, timeoutSignal(reconnectSeconds * 1000))
       this.#set({ broadcasts: (await this.#awaitReply(request)).items })
     } catch (error) {
       // The next report makes the terminal forget everything.
       if (error instanceof Problem && error.code === 'NOT_PAIRED') this.wake()
     }
     const seconds = secondsUntilNextPoll(this.#state.broadcasts, this.now())
-    this.#pollDue = performance.now() + Math.min(seconds, this.#state.isOnline === true ? Infinity : reconnectSeconds) * 1000
+    this.#pollDue = started + Math.min(seconds, this.#state.isOnline === true ? Infinity : reconnectSeconds) * 1000
     this.#isPolling = false
   }
 

@@ -83,7 +83,11 @@ const standardErrors = {
     '该记录已被他人修改，请查看最新内容后再操作。',
     'Another user has changed this record. Review the latest version first.',
   ],
-  ID_TAKEN: [409, '该编号已被占用，请重新生成后提交。', 'This ID is already in use. Generate a new one and resubmit.'],
+  ID_TAKEN: [
+    409,
+    '该记录此前已保存，本次提交的内容未保存。请在列表中查看并修改；如需另建一条，请取消后重新新建。',
+    'This record was saved earlier, so this submission was not. Find it in the list and edit it. For another record, cancel and start again (with a new ID).',
+  ],
   SAME_PERSON: [
     409,
     '此环节须由其他人员办理，记录人不能确认本人的记录。',

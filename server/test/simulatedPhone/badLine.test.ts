@@ -165,9 +165,47 @@ describe('the time of an offline write', () => {
     await mendLine()
     await expectStored(meeting)
   })
+
+  test.each([
+    ['is corrected before the write', -40 * second, 0, 0],
+    ['is set back after the write', 0, 0, -40 * second],
+  ])('is true if the app stays open while the clock %s, by less than the outage lasts', async (_what, online, atWrite, atReturn) => {
+    await setUpPhone(online)
+    failAll('refused')
+    await time.pass(minute)
+    phone.clockError = atWrite
+    const meeting = await startMeeting()
+    await time.pass(minute)
+    phone.clockError = atReturn
+    await mendLine()
+    await expectStored(meeting)
+  })
 })
 
 describe('a photo', () => {
+  test('whose replies are lost leaves within 30 s of the line’s return', async () => {
+    await setUpPhone()
+    const meeting = await startMeeting()
+    line.faultOf = (url) => (url.startsWith('/api/files/') ? 'lostReply' : undefined)
+    await writeRecord(meeting)
+    await time.pass(90 * second)
+    await mendLine()
+    await expectStored(meeting)
+  })
+
+  test('that stalls again and again does not hold up another record’s photo', async () => {
+    await setUpPhone()
+    const [first, next] = [await startMeeting(), await startMeeting()]
+    line.faultOf = (url) => (url.startsWith(`/api/files/${first.photoId}?`) ? 'hang' : undefined)
+    await writeRecord(first)
+    await writeRecord(next)
+    expect(await time.pass(5 * second, () => phone.store.outbox.length === 1)).toBe(true)
+    expect(status().isRetrying).toBe(true)
+    failAll()
+    expect(await time.pass(10 * minute, isEmpty)).toBe(true)
+    await expectStored(first, next)
+  })
+
   test('that gets no reply holds up only its own record, and is retried', async () => {
     await setUpPhone()
     const first = await startMeeting()

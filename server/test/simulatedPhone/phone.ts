@@ -112,6 +112,7 @@ export class SimulatedPhone {
     const storage = this.#localStorage
     const globals = {
       Date: dateAhead(Date, () => this.#time.now + this.clockError - Date.now()),
+      performance: { now: () => this.#time.now },
       setTimeout: (run: () => void, milliseconds?: number) => this.#time.setTimeout(() => process.isAlive && run(), milliseconds),
       clearTimeout: this.#time.clearTimeout,
       fetch: (url: string, init: RequestInit) => (process.isAlive ? this.#line.fetch(url, init) : never),

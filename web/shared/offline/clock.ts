@@ -22,19 +22,38 @@ export function estimateClockOffset({ date, asked, answered }: ResponseTiming, k
   return isPossible(0) ? 0 : Math.round((least + most) / 2)
 }
 
+/** Changes when the device's clock is set, and on many devices also during sleep. While it stays the same, the offset does too. */
+const readClockSetting = (): number => Date.now() - performance.now()
+const isSameSetting = (a = NaN, b = NaN): boolean => Math.abs(a - b) < toleranceMilliseconds
+
+let measuredSetting: number | undefined
+/** For the commands that were written since the page loaded, by ID. */
+const writtenSettings = new Map<string, { measured: number | undefined; written: number }>()
+
+export function noteClockMeasured(): void {
+  measuredSetting = readClockSetting()
+}
+
+export function noteCommandWritten(id: string): void {
+  writtenSettings.set(id, { measured: measuredSetting, written: readClockSetting() })
+}
+
 /**
  * Chooses the offset for a queued command. The device's clock may have been set since the last response, before or after the user acted.
- * A phone usually corrects its clock when the network returns, so the larger offset is tried first. The result must put the command
- * between the last sync and now.
+ * A page that stayed open usually knows which. Otherwise the larger offset is tried first, because a phone corrects its clock when the
+ * network returns, and the result must put the command between the last sync and now.
  * @param command `offsetMs` is the offset that was known when the command was written
  * @param state `offsetMs` is the current offset, and `asOf` the server's time of the last sync
  * @returns milliseconds, or null if no offset was ever measured
  */
 export function chooseCommandOffset(
-  { deviceAt, offsetMs: written }: { deviceAt: string; offsetMs: number | null },
+  { id, deviceAt, offsetMs: written }: { id: string; deviceAt: string; offsetMs: number | null },
   { offsetMs: current, asOf }: { offsetMs: number | null; asOf: string | null },
 ): number | null {
   if (written === null || current === null) return current ?? written
+  const settings = writtenSettings.get(id)
+  if (isSameSetting(settings?.written, measuredSetting)) return current
+  if (isSameSetting(settings?.written, settings?.measured)) return written
   const isPlausible = (offset: number): boolean => {
     const moment = Date.parse(deviceAt) + offset
     return moment <= Date.now() + current + toleranceMilliseconds && !(moment < Date.parse(asOf ?? '') - toleranceMilliseconds)

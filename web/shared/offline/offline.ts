@@ -23,6 +23,7 @@ import {
   waitForStore,
   withTimeout,
 } from './accountStore.ts'
+import { noteCommandWritten } from './clock.ts'
 import { createCommand, optimisticResponse, isResubmission, SeenVersions } from './command.ts'
 import { countDrafts } from './drafts.ts'
 import type { GatheringDetail } from './predict.ts'
@@ -65,6 +66,7 @@ export async function act(operation: Operation, input: AnyInput): Promise<unknow
   const store = findOpenStore()
   if (store === undefined) throw new Error('the offline store is not open')
   const command = createCommand(operation, input, { postId: currentPostId(), sights: seenVersions })
+  noteCommandWritten(command.id)
   if (hasUserInput(command)) await assertValidCommand(operation, input)
   let waiting: PendingCommand
   try {

@@ -10,14 +10,14 @@ import {
   reloadState,
   saveClockOffset,
 } from './accountStore.ts'
-import { estimateClockOffset } from './clock.ts'
+import { estimateClockOffset, noteClockMeasured } from './clock.ts'
 import type { EncryptedStore } from './encryptedStore.ts'
 import { requestPersistentStorage } from './persistence.ts'
 import { emitReceipt } from './receipts.ts'
 import { needsStaffSignIn, pullChanges, sendPendingCommands, ServerUnavailableError } from './syncProtocol.ts'
 import { getSyncState, setSyncState } from './syncState.ts'
 import { httpTransport } from './transport.ts'
-import { hasNoFilesToSend, uploadPendingFiles } from './uploads.ts'
+import { hasNoFilesToSend, uploadPendingFiles, type UploadQueue, uploadQueues, waitsIn } from './uploads.ts'
 
 /** The user's own changes appear immediately. Other users' changes are pulled after this pause in activity. */
 const pullDelayMilliseconds = 2500
@@ -45,14 +45,14 @@ export function markCacheUsed(): void {
 }
 
 /** Runs `work` in one tab at a time. Without Web Locks, the server's receipts still prevent duplicates. */
-const withLock = <T>(name: 'sync' | 'upload', work: () => Promise<T>): Promise<T> =>
+const withLock = <T>(name: 'sync' | UploadQueue, work: () => Promise<T>): Promise<T> =>
   'locks' in navigator ? (navigator.locks.request(`yigongli.${name}`, work) as Promise<T>) : work()
 
 let running: Promise<void> | undefined
 /** A sync that was requested while another was running. */
 let nextSync: { fetching: boolean } | undefined
 let timer: ReturnType<typeof setTimeout> | undefined
-let isUploading = false
+const busyQueues = new Set<UploadQueue>()
 const failures = { commands: false, files: false }
 /** The device's clock may have been set while the app was closed or offline. */
 let isClockChecked = false
@@ -99,7 +99,8 @@ async function runSync(fetching: boolean, since: number): Promise<void> {
     const count = getSyncState().waiting.length
     const sentCount = await withLock('sync', () => sendOutbox(store))
     if (fetching) await withLock('sync', () => pullAllPosts(store))
-    await reloadAndNotifyTabs()
+    // Otherwise `sendOutbox` has just done it. Another tab may have queued commands that this one has not seen yet.
+    if (fetching || count === 0) await reloadAndNotifyTabs()
     if (fetching) {
       invalidateQueries(sentCount > 0 || usedCache ? undefined : since)
       usedCache = false
@@ -127,7 +128,8 @@ async function sendOutbox(store: EncryptedStore): Promise<number> {
   try {
     if (waiting.length > 0 && !isClockChecked && !(await isReachable())) throw new ServerUnavailableError()
     if (waiting.every(hasNoFilesToSend)) failures.files = false
-    else if (!isUploading) void uploadInBackground(store)
+    for (const queue of uploadQueues)
+      if (!busyQueues.has(queue) && waiting.some((command) => waitsIn(queue, command))) void uploadInBackground(store, queue)
     isSent = await sendPendingCommands(
       store,
       httpTransport,
@@ -141,17 +143,18 @@ async function sendOutbox(store: EncryptedStore): Promise<number> {
     return sentCount
   } finally {
     // The status must not wait for the pull.
-    if (waiting.length > 0) setSyncState({ waiting: await store.waiting(), told: await store.told() })
+    if (waiting.length > 0) await reloadAndNotifyTabs()
     recordFailure('commands', !isSent)
   }
 }
 
-async function uploadInBackground(store: EncryptedStore): Promise<void> {
-  isUploading = true
-  const isDone = await withLock('upload', () => uploadPendingFiles(store, () => void sync(false))).catch(() => false)
-  isUploading = false
-  recordFailure('files', !isDone)
-  if (!getSyncState().waiting.every(hasNoFilesToSend)) scheduleSync(retryMilliseconds)
+async function uploadInBackground(store: EncryptedStore, queue: UploadQueue): Promise<void> {
+  busyQueues.add(queue)
+  const isDone = await withLock(queue, () => uploadPendingFiles(store, queue, () => void sync(false))).catch(() => false)
+  busyQueues.delete(queue)
+  const { waiting } = getSyncState()
+  recordFailure('files', !isDone || waiting.some((command) => waitsIn('retry', command)))
+  if (!waiting.every(hasNoFilesToSend)) scheduleSync(retryMilliseconds)
 }
 
 async function pullAllPosts(store: EncryptedStore): Promise<void> {
@@ -181,11 +184,12 @@ export function handleResponseTiming(timing: ResponseTiming | undefined): void {
   const reached = timing !== undefined
   const offsetMs = reached ? estimateClockOffset(timing, before.offsetMs) : before.offsetMs
   isClockChecked = reached
+  if (reached) noteClockMeasured()
   if (reached !== before.reached || offsetMs !== before.offsetMs) setSyncState({ reached, offsetMs })
   if (offsetMs !== before.offsetMs) saveClockOffset()
   // A running sync schedules the next one itself. Starting one here would loop while a single request keeps failing.
   if (reached === before.reached || running !== undefined) return
-  if (reached && !isUploading) void sync()
+  if (reached && busyQueues.size === 0) void sync()
   else scheduleNextSync(retryMilliseconds)
 }
 

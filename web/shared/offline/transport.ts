@@ -18,7 +18,7 @@ export async function toSyncError({ code, status }: Problem): Promise<ServerUnav
 
 export const httpTransport: SyncTransport = {
   async deliver({ id, ...written }) {
-    const body = { ...written, offsetMs: chooseCommandOffset(written, getSyncState()) }
+    const body = { ...written, offsetMs: chooseCommandOffset({ id, ...written }, getSyncState()) }
     // A command is small, and a repeated one gets a small receipt, so no retry needs more than a millisecond for each byte.
     const limit = timeoutSignal(idleTimeouts.background + new Blob([JSON.stringify(body)]).size)
     try {

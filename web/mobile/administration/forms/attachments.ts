@@ -4,10 +4,11 @@ import { getFile } from '#contract/portal/files'
 import type { Attached } from '#procedures'
 import { documentExtensions } from '../../../shared/administration/forms/forms.ts'
 import { callForFile, Problem } from '../../../shared/client.ts'
-import { type AttachmentStore, uploadAttachment } from '../../../shared/core/cases/useFileUpload.ts'
+import type { AttachmentStore } from '../../../shared/core/cases/useFileUpload.ts'
 import { newId } from '../../../shared/device.ts'
 import { translate } from '../../../shared/i18n.ts'
 import { findOpenStore } from '../../../shared/offline/accountStore.ts'
+import { keepOrUploadFile } from '../../../shared/offline/keepFile.ts'
 import { drawScaled, encodeJpeg } from '../../ui/photoCanvas.ts'
 
 /** The limits of `putFile`, checked here while the user can still choose another file. */
@@ -31,10 +32,8 @@ async function prepare(file: File): Promise<File> {
 
 async function save(chosen: File): Promise<Attached> {
   const file = await prepare(chosen)
-  const store = findOpenStore()
-  if (store === undefined) return uploadAttachment(file, 'office')
   const fileId = newId()
-  await store.keepFile(fileId, file).catch(() => Promise.reject(new Problem('STORAGE_FULL', 0, translate('shared.storageFull'))))
+  await keepOrUploadFile(fileId, file, file.name, 'office')
   return { fileId, name: file.name, mediaType: file.type }
 }
 

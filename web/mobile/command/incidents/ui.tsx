@@ -1,11 +1,9 @@
 /** The phone's forms and photos for the shared incident page. */
 import type { ReactElement } from 'react'
-import { putFile } from '#contract/portal/files'
-import { call } from '../../../shared/client.ts'
 import type { ActionFormProps, IncidentUi } from '../../../shared/command/incidents/forms.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { findOpenStore } from '../../../shared/offline/accountStore.ts'
+import { keepOrUploadFile } from '../../../shared/offline/keepFile.ts'
 import { useFormValues } from '../../../shared/questions.ts'
 import { processPhoto } from '../../public-services/reports/photo.ts'
 import { FormSheet } from '../../ui/FormSheet.tsx'
@@ -34,7 +32,7 @@ function ActionSheet({ title, fields, initial, action, isReady, onSend, onClose,
 async function savePhoto(file: File): Promise<string> {
   const fileId = newId()
   const { blob } = await processPhoto(file)
-  await (findOpenStore()?.keepFile(fileId, blob) ?? call(putFile, { params: { fileId }, query: { name: `${fileId}.jpg` }, body: blob }))
+  await keepOrUploadFile(fileId, blob, `${fileId}.jpg`)
   return fileId
 }
 

@@ -48,7 +48,7 @@ import { StorageWarning } from '../../portal/install/StorageWarning.tsx'
 
 /** Shows a report at the same URL from draft to result. A shared link carries the secret after `#`. */
 export function ReportPage({ id }: { id: string | undefined }) {
-  const { things, fleeting } = useReportStore()
+  const { things, fleeting, uploadingId } = useReportStore()
   const [emptyDraft] = useState((): ReportDraft => ({
     kind: 'draft',
     ...newStoredItem(id ?? newIdWithoutTime()),
@@ -69,6 +69,8 @@ export function ReportPage({ id }: { id: string | undefined }) {
   if (item?.kind === 'token') return <TrackedReportPage token={item} />
   if (item === undefined && window.location.search === '') return <ReportMessagePage title="reports.notHere" text="reports.link.about" />
   const draft = item?.kind === 'draft' ? item : emptyDraft
+  if (draft.waits && [...draft.photos, draft.voice].some((media) => media !== undefined && media.id === uploadingId))
+    return <ReportMessagePage title="reports.uploading" text="reports.uploadingHow" />
   return draft.waits ? (
     <ReportMessagePage
       title={fleeting ? 'reports.fleeting' : 'reports.waits'}

@@ -153,8 +153,11 @@ function withDatabase(work: (database: IDBPDatabase<Schema>) => Promise<unknown>
   return databaseQueue
 }
 
-/** `fleeting` is true if storage is unavailable, so items are lost when the page closes. */
-let state: { things: readonly StoredItem[] | undefined; fleeting: boolean } = { things: undefined, fleeting: false }
+/** `fleeting` is true if storage is unavailable, so items are lost when the page closes. `uploadingId` names a file under way. */
+let state: { things: readonly StoredItem[] | undefined; fleeting: boolean; uploadingId?: string | undefined } = {
+  things: undefined,
+  fleeting: false,
+}
 const listeners = new Set<() => void>()
 
 function setState(change: Partial<typeof state>): void {
@@ -169,8 +172,8 @@ function subscribe(listener: () => void): () => void {
 
 /** Returns the items that the current user may see. `things` is undefined until they have loaded. */
 export function useReportStore(): typeof state {
-  const { things, fleeting } = useSyncExternalStore(subscribe, () => state)
-  return { things: things?.filter(isVisibleToUser), fleeting }
+  const current = useSyncExternalStore(subscribe, () => state)
+  return { ...current, things: current.things?.filter(isVisibleToUser) }
 }
 
 const replace = (id: string, replacement?: StoredItem) =>
@@ -217,7 +220,8 @@ export async function sendWithFiles(shots: readonly ReportMedia[], send: (fileId
   } catch (error) {
     if ((error as Problem).code !== 'FILE_MISSING') throw error
     for (const { id, blob } of shots.filter((shot) => !uploadedFileIds.has(shot.id))) {
-      await call(putReportFile, { params: { fileId: id }, body: blob })
+      setState({ uploadingId: id })
+      await call(putReportFile, { params: { fileId: id }, body: blob }).finally(() => setState({ uploadingId: undefined }))
       uploadedFileIds.add(id)
     }
     for (const id of fileIds) uploadedFileIds.delete(id)

@@ -19,6 +19,8 @@ import type { SelectedArea } from '../../party-life/floating/AreaSearch.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { LinkList } from '../../ui/LinkList.tsx'
 import { parsePrefillParams } from './parsePrefillParams.ts'
+import { AttachmentStoreContext } from '../../../shared/core/cases/useFileUpload.ts'
+import { ownCaseAttachments } from './ownCaseAttachments.ts'
 import { FormWizard } from './FormWizard.tsx'
 import { type PreviousApplications, usePreviousApplications } from './usePreviousApplications.ts'
 import './translations.ts'
@@ -148,7 +150,7 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
   const before = submittedCasePaths.get(name)
   if (before !== undefined && new URLSearchParams(search).has('q') && loadDraft(me.accountId, name) === null)
     return <Redirect to={before} replace />
-  return (
+  const wizard = (
     <FormWizard
       guide={withoutQuestion(organisationId === undefined ? guideForOwnCase(guide) : guide, Object.keys(known)[0] ?? '')}
       form={guide.opens}
@@ -199,4 +201,5 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
       {!isApplied && guide.byMinutes && <p className="note">{localize(guide.about)}</p>}
     </FormWizard>
   )
+  return organisationId === undefined ? <AttachmentStoreContext value={ownCaseAttachments}>{wizard}</AttachmentStoreContext> : wizard
 }

@@ -17,6 +17,8 @@ import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
 import { getCommandPage } from '../../portal/sync/kinds.ts'
 import { WishSummary } from '../partnerships/WishSummary.tsx'
 import { CaseStatusView } from './CaseStatusView.tsx'
+import { AttachmentStoreContext } from '../../../shared/core/cases/useFileUpload.ts'
+import { ownCaseAttachments } from './ownCaseAttachments.ts'
 import { StepForm } from './StepForm.tsx'
 import { useCase } from './useCase.ts'
 import { requestId } from '../../../shared/requestId.ts'
@@ -38,7 +40,12 @@ const VoidStepCard = lazy(() =>
 
 export function CasePage({ caseId }: { caseId: string }) {
   const of = new URLSearchParams(useSearch()).get('of')
-  if (of === null) return <LoadedCase caseId={caseId} of={null} />
+  if (of === null)
+    return (
+      <AttachmentStoreContext value={ownCaseAttachments}>
+        <LoadedCase caseId={caseId} of={null} />
+      </AttachmentStoreContext>
+    )
   return (
     <OrganisationPostScope organisationId={of}>
       <LoadedCase caseId={caseId} of={of} />

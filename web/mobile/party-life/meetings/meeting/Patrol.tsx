@@ -1,11 +1,13 @@
 /** Patrol mode, for members who are on the move: reads the agenda and its notes aloud, and accepts a text or voice contribution. */
-import { useCallback, useMemo, useState } from 'react'
-import { useQueryClient } from '@tanstack/react-query'
+import { useEffect } from 'react'
 import { putContribution } from '#contract/party-life/attendance'
-import { getGathering } from '#contract/party-life/meetings'
-import type { Problem } from '../../../../shared/client.ts'
+import { call } from '../../../../shared/client.ts'
 import { formatDateTime } from '../../../../shared/dates.ts'
+import { newId } from '../../../../shared/device.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useSync } from '../../../../shared/offline/useSync.ts'
+import { useAsyncAction } from '../../../../shared/query.ts'
+import { requestId } from '../../../../shared/requestId.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
@@ -16,8 +18,8 @@ import { useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
 import { Contributions } from './Contributions.tsx'
 import { useDraft } from './draft.ts'
 import { type Gathering, type GatheringPath, gatheringHref } from './gathering.ts'
-import { useContributionQueue } from './useContributionQueue.ts'
 import { useVoice } from './useVoice.ts'
+import { queueLegacyVoiceNotes, storeVoice } from './voiceNotes.ts'
 import { WithGathering } from './WithGathering.tsx'
 import { StorageWarning } from '../../../portal/install/StorageWarning.tsx'
 
@@ -86,34 +88,27 @@ const emptyDraft: ContributionDraft = { text: '' }
 
 function ContributionForm({ gathering, owner }: { gathering: Gathering; owner: string }) {
   const t = useT()
-  const queries = useQueryClient()
   const { organisationId, id: gatheringId } = gathering
-  const path = useMemo(() => ({ organisationId, gatheringId }), [organisationId, gatheringId])
-  const notes = useContributionQueue(
-    path,
-    owner,
-    useCallback(() => void queries.invalidateQueries({ queryKey: [getGathering.id] }), [queries]),
-  )
+  const { waiting, reached, isRetrying } = useSync()
+  const waitingCount = waiting.filter(
+    ({ operation, params }) => operation === putContribution.id && params['gatheringId'] === gatheringId,
+  ).length
   const voice = useVoice()
   const rejected = useRejectedCommand(putContribution, { gatheringId })
+  const rejectedFileId = rejected?.body.fileId ?? null
   const draft = useDraft(`way.${gatheringId}`, owner, emptyDraft, rejected && { text: rejected.body.text ?? '' })
-  const [busy, setBusy] = useState(false)
-  const [submitError, setSubmitError] = useState<Problem | null>(null)
   const recording = voice.state === 'recording'
+  useEffect(() => void queueLegacyVoiceNotes(owner).catch(() => {}), [owner])
 
-  async function send() {
-    setBusy(true)
-    setSubmitError(null)
-    try {
-      await notes.say(draft.value.text.trim(), voice.voice?.blob ?? null, rejected?.params.contributionId)
-      draft.clear()
-      voice.drop()
-    } catch (error) {
-      setSubmitError(error as Problem)
-    } finally {
-      setBusy(false)
-    }
-  }
+  const { run, busy, problem } = useAsyncAction(async (audio: Blob | undefined) => {
+    const [text, deviceAt] = [draft.value.text.trim(), new Date().toISOString()]
+    const fileId = audio === undefined ? rejectedFileId : newId()
+    if (audio !== undefined && fileId !== null) await storeVoice(fileId, audio)
+    const params = { organisationId, gatheringId, contributionId: rejected?.params.contributionId ?? requestId(gatheringId, text, audio) }
+    await call(putContribution, { params, body: { text, fileId, deviceAt } })
+    draft.clear()
+    voice.drop()
+  })
 
   return (
     <section className="card recording" aria-labelledby="say">
@@ -150,26 +145,21 @@ function ContributionForm({ gathering, owner }: { gathering: Gathering; owner: s
           />
         )}
       </Field>
-      <ErrorMessage problem={submitError ?? rejected?.problem ?? (notes.problem?.code === 'OFFLINE' ? null : notes.problem)} />
+      <ErrorMessage problem={problem ?? rejected?.problem ?? null} />
       <button
         type="button"
         className="button wide"
-        disabled={busy || recording || (voice.voice === null && draft.value.text.trim() === '')}
-        onClick={() => void send()}
+        disabled={busy || recording || (voice.voice === null && rejectedFileId === null && draft.value.text.trim() === '')}
+        onClick={() => void run(voice.voice?.blob).catch(() => {})}
       >
         {t('mobile.way.send')}
       </button>
-      {notes.waiting.length > 0 && (
+      {waitingCount > 0 && (
         <p className="wait" role="status">
-          {t('mobile.way.waiting', { count: notes.waiting.length })}
-          {notes.problem !== null && notes.problem.code !== 'OFFLINE' && (
-            <button type="button" className="text quiet" onClick={() => void notes.drop(notes.waiting[0]?.id ?? '')}>
-              {t('mobile.way.drop')}
-            </button>
-          )}
+          {t('mobile.way.waiting', { count: waitingCount })}
         </p>
       )}
-      {notes.waiting.length > 0 && notes.problem !== null && <StorageWarning />}
+      {waitingCount > 0 && (isRetrying || !reached) && <StorageWarning />}
       <p className="note">{t('mobile.way.hint')}</p>
     </section>
   )

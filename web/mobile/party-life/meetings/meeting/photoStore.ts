@@ -1,10 +1,11 @@
 /** Keeps a record's new photos on the phone until the outbox uploads them. */
 import { getGatheringFile } from '#contract/party-life/meetings'
-import { getFile, putFile } from '#contract/portal/files'
-import { call, callForFile, Problem } from '../../../../shared/client.ts'
+import { getFile } from '#contract/portal/files'
+import { callForFile } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
 import { translate } from '../../../../shared/i18n.ts'
 import { findOpenStore } from '../../../../shared/offline/accountStore.ts'
+import { keepOrUploadFile } from '../../../../shared/offline/keepFile.ts'
 import { drawScaled, encodeJpeg } from '../../../ui/photoCanvas.ts'
 import type { Gathering } from './gathering.ts'
 import '../../../../shared/party-life/meetings/photoTranslations.ts'
@@ -28,9 +29,7 @@ export async function storePhoto(file: File): Promise<string> {
   await drawScaled(file, canvas)
   const blob = await encodeJpeg(canvas)
   const fileId = newId()
-  const store = findOpenStore()
-  if (store === undefined) await call(putFile, { params: { fileId }, query: { name: translate('recordPhotos.fileName') }, body: blob })
-  else await store.keepFile(fileId, blob).catch(() => Promise.reject(new Problem('STORAGE_FULL', 0, translate('shared.storageFull'))))
+  await keepOrUploadFile(fileId, blob, translate('recordPhotos.fileName'))
   return fileId
 }
 

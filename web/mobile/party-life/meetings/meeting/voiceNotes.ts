@@ -1,0 +1,57 @@
+/** Gives voice notes to the outbox, which uploads the audio before the contribution. */
+import type { DBSchema } from 'idb'
+import { putContribution } from '#contract/party-life/attendance'
+import { call } from '../../../../shared/client.ts'
+import { EncryptedStore } from '../../../../shared/offline/encryptedStore.ts'
+import { keepOrUploadFile } from '../../../../shared/offline/keepFile.ts'
+import { openIndexedDb } from '../../../../shared/openIndexedDb.ts'
+
+/** A note as earlier releases queued it, apart from the outbox. */
+interface LegacyNote {
+  id: string
+  owner: string
+  organisationId: string
+  gatheringId: string
+  text: string
+  deviceAt: string
+}
+
+interface LegacySchema extends DBSchema {
+  note: { key: string; value: LegacyNote & { voice: { fileId: string; blob: Blob } } }
+}
+
+/** @throws Problem */
+export const storeVoice = (fileId: string, audio: Blob): Promise<void> => keepOrUploadFile(fileId, audio, `${fileId}.webm`)
+
+async function queue({ id, organisationId, gatheringId, text, deviceAt }: LegacyNote, fileId: string, audio: Blob): Promise<void> {
+  await storeVoice(fileId, audio)
+  await call(putContribution, { params: { organisationId, gatheringId, contributionId: id }, body: { text, fileId, deviceAt } })
+}
+
+/**
+ * Moves a user's notes from the two stores of earlier releases, a plain and an encrypted one, to the outbox.
+ * @throws if one cannot be moved; it then stays
+ */
+export async function queueLegacyVoiceNotes(owner: string): Promise<void> {
+  const database = await openIndexedDb<LegacySchema>('yigongli.way', 1, {
+    upgrade: (upgrading) => void upgrading.createObjectStore('note', { keyPath: 'id' }),
+  })
+  try {
+    for (const note of await database.getAll('note')) {
+      if (note.owner !== owner) continue
+      await queue(note, note.voice.fileId, note.voice.blob)
+      await database.delete('note', note.id)
+    }
+  } finally {
+    database.close()
+  }
+  await EncryptedStore.with('voice-notes', async (store) => {
+    for (const note of (await store.drafts()).values() as Iterable<LegacyNote & { fileId: string }>) {
+      const audio = note.owner === owner ? await store.file(note.id) : undefined
+      if (audio === undefined) continue
+      await queue(note, note.fileId, audio)
+      await store.keepDraft(note.id, null)
+      await store.forgetFile(note.id)
+    }
+  })
+}
