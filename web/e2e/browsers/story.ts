@@ -106,9 +106,9 @@ export async function writeOffline({ app, recorder, tab, line, folder }: Scene, 
   await tab.waitUntil(() => document.querySelector<HTMLImageElement>('main img')?.naturalWidth === 800)
   // A report's page has no session, so the outbox waits for another page.
   await tab.open('/sync')
+  await tab.waitForText('全部数据已同步')
   const readFiles = async () => (await recorder.call(getGathering, { params: { organisationId, gatheringId } })).files
   await expect.poll(readFiles).toMatchObject([{ mediaType: 'image/jpeg' }])
-  await tab.waitForText('全部数据已同步')
   const counts = await transact(app.jobsPool, (ctx) =>
     ctx.get(sql<{ commands: number; reports: number }>`
       select (select count(*)::int from sync.act where outcome = 'DONE') as commands,
