@@ -29,7 +29,7 @@ async function assertSyslogReachable(syslog: NonNullable<Config['syslog']>): Pro
   await sendToSyslog(syslog, [{ time: new Date().toISOString(), text: 'doctor' }], 'test').catch((cause: Error) => {
     const reason = cause.name === 'AbortError' ? '无响应 / no response' : cause.message
     throw new Error(
-      `${reason}\n请核对 SYSLOG_URL 的协议、地址、端口，以及 SYSLOG_CA_FILE / check the protocol, host and port in SYSLOG_URL, and SYSLOG_CA_FILE`,
+      `${reason}\n请核对 SYSLOG_URL 的协议、地址、端口，以及 SYSLOG_CA_FILE；不支持客户端证书 / check the protocol, host and port in SYSLOG_URL, and SYSLOG_CA_FILE; client certificates are not supported`,
       { cause },
     )
   })

@@ -280,12 +280,17 @@ test('an application keeps a long screenshot whose upload fails, and sends it la
   const buffer = await sharp({ create: { width: 1080, height: 7200, channels: 3, background: '#7a9' } })
     .jpeg()
     .toBuffer()
-  await phone.route('**/api/files/**', (route) => route.abort())
+  const upload = Promise.withResolvers<void>()
+  await phone.route('**/api/files/**', (route) => upload.promise.then(() => route.abort()))
   const next = phone.locator('.foot button').last()
   while (!(await next.innerText()).includes('提交')) {
     const question = await phone.locator('main').innerText()
     if (await phone.locator('.file-choice').count()) {
       await phone.locator('input[type=file]').first().setInputFiles({ name: '收入证明.jpg', mimeType: 'image/jpeg', buffer })
+      await phone.locator('[data-uploading]').waitFor()
+      // Going on now would leave the picture out.
+      await next.click()
+      upload.resolve()
       await phone.locator('.attached li').first().waitFor()
     } else await answerQuestion(phone)
     await next.click()
@@ -305,6 +310,8 @@ test('an application keeps a long screenshot whose upload fails, and sends it la
     return [width, height]
   }, `/api/files/${fileId}/content`)
   expect(size).toEqual([720, 4800])
+  // The form of a later step works offline, although the service is not a common one.
+  await expect.poll(async () => (await readObjectStore(phone, 'shelf')).map(({ key }) => String(key)).join()).toContain('low-income-family')
 })
 
 /** Gives a valid answer to each open field of an application's page. */
@@ -348,4 +355,26 @@ test('a console form shows why a submit failed, and what became of a first attem
   await form.getByText('该记录此前已保存').waitFor()
   await page.getByText('明天的直播').waitFor()
   await saveScreenshot(page, 'offline-saved-earlier')
+})
+
+test('a long screenshot is redacted at the width of the screen, part by part', async () => {
+  const phone = await site.open('/snap', { offline: false, isNew: true })
+  const buffer = await sharp({ create: { width: 1080, height: 7200, channels: 3, background: '#fff' } })
+    .png()
+    .toBuffer()
+  await phone.getByLabel('从相册选择').setInputFiles({ name: '聊天记录.png', mimeType: 'image/png', buffer })
+  await phone.getByRole('button', { name: '遮挡' }).click()
+  await phone.getByRole('slider').press('End')
+  await phone.locator('.brush-frame').click()
+  await saveScreenshot(phone, 'reports-long-brush')
+  const { shownWidth, paintedRow } = await phone.locator('.brush').evaluate((canvas: HTMLCanvasElement) => ({
+    shownWidth: canvas.clientWidth,
+    paintedRow:
+      (canvas
+        .getContext('2d')
+        ?.getImageData(360, 0, 1, 4800)
+        .data.findIndex((value) => value < 128) ?? 0) / 4,
+  }))
+  expect(shownWidth).toBeGreaterThan(300)
+  expect(paintedRow).toBeGreaterThan(4000)
 })

@@ -11,7 +11,7 @@ import { runStatement } from '../../server/test/harness/database.ts'
 import { oldChromiumSkipReason } from './browser.ts'
 import { callApi } from './phone.ts'
 import { expectPdf, expectPrintout } from './printout.ts'
-import { createTestSite, navigateInApp, type TestSite, waitForLoaded } from './testSite.ts'
+import { createTestSite, navigateInApp, signInDevice, type TestSite, waitForLoaded } from './testSite.ts'
 
 const county = demoId('committee', '532530000000')
 const village = demoId('branch', '隔界村')
@@ -143,6 +143,24 @@ describe('in current Chromium', () => {
     await show(page, `/o/${town}/gatherings`, '.month-line')
     const [first = '', ...lines] = await page.locator('.month-line').allTextContents()
     await expectPdf(page, 'calendar', { has: [first, ...lines, await page.locator('.calendar-head h2').innerText()], lacks: ['另有'] })
+  })
+
+  test('a list is printed only when its table has been downloaded', async () => {
+    const download = Promise.withResolvers<void>()
+    const page = await site.open('/console/training', { size: 'console', isNew: true }, async (context) => {
+      await signInDevice(context, site.url, '周丽萍')
+      await context.route('**/TableView-*.js', (route) => download.promise.then(() => route.continue()))
+    })
+    await button(page).waitFor()
+    await page.evaluate(() => {
+      window.print = () => void (document.body.dataset['printed'] = String(document.querySelector('tr[data-id]') !== null))
+    })
+    await button(page).click()
+    await page.evaluate(
+      () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(resolve)))),
+    )
+    download.resolve()
+    expect(await page.locator('body[data-printed]').getAttribute('data-printed')).toBe('true')
   })
 
   test('the sender and a recipient print a notice without its receipts', async () => {

@@ -183,6 +183,36 @@ describe('the time of an offline write', () => {
 })
 
 describe('a photo', () => {
+  test('that waits through a sync keeps its command’s true time, although the clock was set back before a restart', async () => {
+    await setUpPhone()
+    const meeting = await startMeeting()
+    await time.pass(minute)
+    failAll('refused')
+    phone.clockError = -3 * hour
+    phone.start()
+    await writeRecord(meeting)
+    await time.pass(minute)
+    phone.start()
+    line.bytesPerSecond = photo.size / 10
+    failAll()
+    expect(await time.pass(2 * minute, isEmpty)).toBe(true)
+    const { offset } = await testApp.inside((ctx) =>
+      ctx.get(sql<{ offset: number }>`
+        select offset_ms::float8 as offset from sync.act where account_id = ${recorder.accountId} and operation = ${putRecord.id}`),
+    )
+    expect(Math.round(offset / minute)).toBe(180)
+  })
+
+  test('that the server refuses is named in its command’s error, with the reason', async () => {
+    await setUpPhone()
+    const meeting = await startMeeting()
+    failAll('refused')
+    await writeRecord(meeting)
+    phone.store.files.set(meeting.photoId ?? '', new Blob(['II*\0 a TIFF']))
+    await mendLine()
+    expect(phone.store.told()[0]?.receipt.problem?.fields[0]?.message).toMatch(/^“.+”：.*TIFF/)
+  })
+
   test('whose replies are lost leaves within 30 s of the line’s return', async () => {
     await setUpPhone()
     const meeting = await startMeeting()

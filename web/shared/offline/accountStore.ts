@@ -42,11 +42,12 @@ export const withTimeout = <T>(fetched: Promise<T>): Promise<T | undefined> =>
 export async function reloadState(): Promise<void> {
   if (opened === undefined) return
   const { store } = opened
-  const [waiting, told, cached, asOf, offset] = await Promise.all([
+  const [waiting, told, cached, asOf, emptyAt, offset] = await Promise.all([
     store.waiting(),
     store.told(),
     store.shelf(),
     store.word('asOf'),
+    store.word('emptyAt'),
     store.word('offset'),
   ])
   // If the rules cannot be loaded, the phone shows vote counts without a verdict.
@@ -58,6 +59,7 @@ export async function reloadState(): Promise<void> {
     told,
     entries,
     asOf: asOf ?? null,
+    emptyAt: emptyAt ?? asOf ?? null,
     offsetMs: getSyncState().offsetMs ?? (offset === undefined ? null : Number(offset)),
   })
 }

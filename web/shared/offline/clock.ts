@@ -43,12 +43,12 @@ export function noteCommandWritten(id: string): void {
  * A page that stayed open usually knows which. Otherwise the larger offset is tried first, because a phone corrects its clock when the
  * network returns, and the result must put the command between the last sync and now.
  * @param command `offsetMs` is the offset that was known when the command was written
- * @param state `offsetMs` is the current offset, and `asOf` the server's time of the last sync
+ * @param state `offsetMs` is the current offset, and `emptyAt` the server's time of the last sync before any pending command
  * @returns milliseconds, or null if no offset was ever measured
  */
 export function chooseCommandOffset(
   { id, deviceAt, offsetMs: written }: { id: string; deviceAt: string; offsetMs: number | null },
-  { offsetMs: current, asOf }: { offsetMs: number | null; asOf: string | null },
+  { offsetMs: current, emptyAt }: { offsetMs: number | null; emptyAt: string | null },
 ): number | null {
   if (written === null || current === null) return current ?? written
   const settings = writtenSettings.get(id)
@@ -56,7 +56,7 @@ export function chooseCommandOffset(
   if (isSameSetting(settings?.written, settings?.measured)) return written
   const isPlausible = (offset: number): boolean => {
     const moment = Date.parse(deviceAt) + offset
-    return moment <= Date.now() + current + toleranceMilliseconds && !(moment < Date.parse(asOf ?? '') - toleranceMilliseconds)
+    return moment <= Date.now() + current + toleranceMilliseconds && !(moment < Date.parse(emptyAt ?? '') - toleranceMilliseconds)
   }
   return (Math.abs(written) > Math.abs(current) ? [written, current] : [current, written]).find(isPlausible) ?? written
 }

@@ -37,9 +37,11 @@ function listFiles({ body }: PendingCommand): { fileId: string; name: string }[]
 
 /**
  * A rejected file stays on the device, and the server then rejects the command with an error on that field.
+ * @returns the name of a rejected file with the reason, if there is one
  * @throws `ServerUnavailableError` if a file must be sent again
  */
-export async function sendFiles(store: EncryptedStore, command: PendingCommand): Promise<void> {
+export async function sendFiles(store: EncryptedStore, command: PendingCommand): Promise<string | undefined> {
+  let refusal: string | undefined
   const allow = command.operation === 'forms.putReply' ? 'office' : undefined
   for (const { fileId, name } of listFiles(command)) {
     const file = await store.file(fileId)
@@ -53,6 +55,8 @@ export async function sendFiles(store: EncryptedStore, command: PendingCommand):
     } catch (error) {
       if (!(error instanceof Problem)) throw error
       if (isRetryableProblem(error)) throw await toSyncError(error)
+      refusal ??= `“${name}”：${error.message}`
     }
   }
+  return refusal
 }

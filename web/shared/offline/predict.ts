@@ -198,7 +198,8 @@ const effects: Readonly<Record<string, CommandEffect>> = {
   },
   [attendance.putContribution.id]: (gathering, command, { me }) => {
     const { contributionId = '' } = command.params
-    const { text, deviceAt } = command.body as { text: string; deviceAt: string }
+    const { text, deviceAt: written } = command.body as { text: string; deviceAt: string }
+    const deviceAt = new Date(Date.parse(written) + (command.offsetMs ?? 0)).toISOString()
     if (me === undefined || gathering.contributions.some(({ id }) => id === contributionId)) return gathering
     const contribution = { id: contributionId, ...me, text, file: null, deviceAt, receivedAt: deviceAt, counts: null, decidedByName: '' }
     return { ...gathering, contributions: [...gathering.contributions, contribution] }

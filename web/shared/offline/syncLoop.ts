@@ -168,7 +168,9 @@ async function pullAllPosts(store: EncryptedStore): Promise<void> {
     if (isHeld) heldPostIds.push(postId)
   }
   await store.keepPosts(heldPostIds)
-  await store.keepWord('asOf', new Date(Date.now() + (getSyncState().offsetMs ?? 0)).toISOString())
+  const now = new Date(Date.now() + (getSyncState().offsetMs ?? 0)).toISOString()
+  if ((await store.waiting()).length === 0) await store.keepWord('emptyAt', now)
+  await store.keepWord('asOf', now)
   await checkStorage()
 }
 

@@ -10,6 +10,8 @@ export interface SyncState {
   told: readonly CommandNotice[]
   /** The time of the last complete sync (ISO 8601), or null if there was none. */
   asOf: string | null
+  /** Like `asOf`, for the last sync that left no command waiting. Every pending command was written after it. */
+  emptyAt: string | null
   /** Whether the last request reached the server. */
   reached: boolean
   /** Whether the last attempt to send a command or its files failed. */
@@ -32,6 +34,7 @@ export const initialSyncState: SyncState = {
   waiting: [],
   told: [],
   asOf: null,
+  emptyAt: null,
   reached: true,
   isRetrying: false,
   isPersistent: false,

@@ -5,6 +5,7 @@ import { idleTimeouts, isReachable, timeoutSignal } from '../request.ts'
 import { chooseCommandOffset } from './clock.ts'
 import { CommandFailedError, ServerUnavailableError, type SyncTransport } from './syncProtocol.ts'
 import { getSyncState } from './syncState.ts'
+import { fileRefusals } from './uploads.ts'
 
 /** Returns whether an error is unrelated to the request's content, so that the request should be retried. */
 export const isRetryableProblem = ({ code, status }: Problem): boolean =>
@@ -22,7 +23,11 @@ export const httpTransport: SyncTransport = {
     // A command is small, and a repeated one gets a small receipt, so no retry needs more than a millisecond for each byte.
     const limit = timeoutSignal(idleTimeouts.background + new Blob([JSON.stringify(body)]).size)
     try {
-      return await call(putAct, { params: { actId: id }, body }, limit, { post: written.postId ?? '', idleTimeout: idleTimeouts.slow })
+      const options = { post: written.postId ?? '', idleTimeout: idleTimeouts.slow }
+      const response = await call(putAct, { params: { actId: id }, body }, limit, options)
+      const [field] = response.problem?.fields ?? []
+      if (field !== undefined && /answers|fileId/.test(field.path)) field.message = fileRefusals.get(id) ?? field.message
+      return response
     } catch (error) {
       if (!(error instanceof Problem)) throw error
       if (isRetryableProblem(error)) throw await toSyncError(error)

@@ -284,6 +284,9 @@ async function loadChangedEntries(
     stamps[key] = knownStamp ?? stampOf(answer)
     if (stamps[key] !== previous?.small[key]) entries.push(entryOf(named, answer))
     if (operation === listReceivedAnnouncements) all.push(...announcementQueriesOf(answer as Announcements))
+    // A step's form is part of the case's procedure.
+    if (operation === getMyCase)
+      all.push({ operation: getProcedure, params: { code: (answer as { procedure: string }).procedure }, daily: true })
     if (operation === listDuties) all.push(...ruleQueriesOf(answer as Duties))
     if (operation === listFeed || operation === listFavourites) all.push(...itemQueriesOf(answer as Feed))
   }

@@ -42,7 +42,7 @@ const commandKinds = {
   },
   'floating.disputeParticipation': { page: ({ deviceAt }) => `/floating/year/${deviceAt.slice(0, 4)}`, form: true },
   'cases.openMyCase': { page: ({ body }) => `/services/${(body as { procedure: string }).procedure}/apply`, form: true },
-  'cases.moveMyCase': { page: ({ params }) => `/cases/${params['caseId']}`, form: true },
+  'cases.moveMyCase': { page: ({ params, body }) => `/cases/${params['caseId']}?step=${(body as { step: string }).step}`, form: true },
   'assessments.giveMarks': { page: ({ params }) => `/sessions/${params['sessionId']}`, form: true },
   'assessments.putSessionNote': { page: ({ params }) => `/sessions/${params['sessionId']}`, form: true },
   'floating.putDoorCheck': { page: gatheringPage('/door'), form: true },

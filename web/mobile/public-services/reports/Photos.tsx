@@ -103,14 +103,28 @@ export function Photos({ photos, onChange }: PhotosProps) {
   )
 }
 
+/** A longer picture would be too small to read if it were shown whole. */
+const maxWholeRatio = 2
+
 /** Redaction editor. Uses solid paint because a blur can be reversed. Closing the sheet in any way keeps the changes. */
 function RedactionSheet({ shot, onDone }: { shot: ReportMedia; onDone: (covered: ReportMedia) => void }) {
   const t = useT()
   const canvas = useRef<HTMLCanvasElement>(null)
   const drawn = useRef<Promise<void>>(undefined)
+  const [shape, setShape] = useState<'tall' | 'wide'>()
   useEffect(() => {
-    if (canvas.current !== null) drawn.current = drawScaled(shot.blob, canvas.current)
+    const element = canvas.current
+    if (element === null) return
+    drawn.current = drawScaled(shot.blob, element).then(() => {
+      if (element.height > element.width * maxWholeRatio) setShape('tall')
+      if (element.width > element.height * maxWholeRatio) setShape('wide')
+    })
   }, [shot])
+  /** A finger on the picture paints, so a slider moves it. */
+  function move(percent: number) {
+    const frame = canvas.current?.parentElement
+    frame?.scrollTo(((frame.scrollWidth - frame.clientWidth) * percent) / 100, ((frame.scrollHeight - frame.clientHeight) * percent) / 100)
+  }
   function paint({ currentTarget: element, clientX, clientY, type, buttons }: PointerEvent<HTMLCanvasElement>) {
     const context = element.getContext('2d')
     if (context === null || buttons === 0) return
@@ -132,7 +146,15 @@ function RedactionSheet({ shot, onDone }: { shot: ReportMedia; onDone: (covered:
   return (
     <BottomSheet title={t('reports.photos.cover')} onClose={() => void finish()}>
       <p>{t('reports.photos.how')}</p>
-      <canvas ref={canvas} className="brush" onPointerDown={paint} onPointerMove={paint} />
+      <div className="brush-frame" data-shape={shape}>
+        <canvas ref={canvas} className="brush" onPointerDown={paint} onPointerMove={paint} />
+      </div>
+      {shape !== undefined && (
+        <label className="brush-slider">
+          {t('reports.photos.move')}
+          <input type="range" step="any" defaultValue={0} onChange={({ target }) => move(target.valueAsNumber)} />
+        </label>
+      )}
       <div className="acts">
         <button type="button" className="button outline" onClick={() => void (canvas.current && drawScaled(shot.blob, canvas.current))}>
           {t('reports.photos.anew')}

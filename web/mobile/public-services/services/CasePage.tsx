@@ -66,13 +66,12 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
   const draft = `case.${caseId}.${step}`
   const caseState = useCase(caseId, of)
   const { asked } = caseState
-  const rejected = useSync().told.find(({ act, receipt }) => receipt.outcome === 'REFUSED' && act.params['caseId'] === caseId)
+  const { told, reached } = useSync()
+  const rejected = told.find(({ act, receipt }) => receipt.outcome === 'REFUSED' && act.params['caseId'] === caseId)
+  const rejectedStep = rejected?.act.body as { step?: string; answers: Answers } | undefined
   const caseData = asked.data
   // If the rejected step can no longer be taken, link to the outbox page, where the user can review and discard it.
-  const canRetry =
-    caseData === undefined ||
-    caseData.number === '' ||
-    caseData.steps.some(({ step: one }) => one === (rejected?.act.body as { step?: string } | undefined)?.step)
+  const canRetry = caseData === undefined || caseData.number === '' || caseData.steps.some(({ step: one }) => one === rejectedStep?.step)
   const guide = useGuide(caseData)
   const chosen = caseData?.steps.find((one) => one.step === step)
   if (of !== null && caseData !== undefined && chosen !== undefined && isElectionStep(caseData.procedure, chosen))
@@ -100,11 +99,12 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
             <WishSummary organisationId={of} caseDetail={caseData} />
           ) : undefined
         }
-        kept={loadDraft(me.accountId, draft) as Answers | null}
+        kept={(loadDraft(me.accountId, draft) as Answers | null) ?? (rejectedStep?.step === step ? rejectedStep.answers : null)}
         onKeep={(answers) => saveDraft(me.accountId, draft, answers)}
         back={casePath()}
         busy={caseState.busy}
         problem={caseState.problem}
+        rejectedEntryId={rejectedStep?.step === step ? rejected?.act.params['entryId'] : undefined}
         take={caseState.take}
         onDone={() => navigate(casePath(), { replace: true })}
       />
@@ -129,7 +129,12 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
       title={caseData === undefined ? t('mobile.services.title') : localize(caseData.words)}
       back={of === null ? '/services' : '/organisation/cases'}
     >
-      {caseData !== undefined && unsent.length > 0 && (
+      {chosen !== undefined && !reached && (
+        <p className="wrong" role="alert">
+          {t('shared.notReached')}
+        </p>
+      )}
+      {caseData !== undefined && chosen === undefined && unsent.length > 0 && (
         <section className="card" role="alert">
           <p>{t('mobile.services.overtaken')}</p>
           {unsent.map((text) => (

@@ -4,6 +4,7 @@ import { useLocation, useSearch } from 'wouter'
 import { validateAnswer, type Answers, getVisibleFields as askedIn, pickVisibleAnswers, isEmpty, isDerivedField } from '#procedures'
 import { formatCaseAnswer, formOf, type Guide } from '../../../shared/core/cases/caseAnswers.ts'
 import type { Problem } from '../../../shared/client.ts'
+import { revealPendingUpload } from '../../../shared/form/pendingUpload.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useLargeText } from '../../../shared/appearance.ts'
 import { AreaSearch, type SelectedArea } from '../../party-life/floating/AreaSearch.tsx'
@@ -112,6 +113,7 @@ export function FormWizard({
   }, [problem])
 
   const goNext = () => {
+    if (revealPendingUpload(document.body)) return
     if (isShort ? firstInvalid !== 'check' : page === firstInvalid) return setTried(firstInvalid)
     if (isShort) return void send()
     const again = new URLSearchParams(search).has('again')

@@ -28,6 +28,8 @@ interface StepFormProps {
   /** Submits the step. Throws if the server rejects it. */
   take: (entryId: string, body: { step: string; answers: Record<string, unknown>; seen: number; checkSeen?: boolean }) => Promise<unknown>
   onDone: () => void
+  /** Sending the step with this ID again replaces the offline command that the server rejected. */
+  rejectedEntryId?: string | undefined
   /** The stored draft. `onKeep` saves it. */
   kept?: Answers | null
   onKeep?: (answers: Answers | null) => void
@@ -41,7 +43,7 @@ type Versioned = Answers & { version: number }
 /** A prefilled form's draft also keeps the answers that it started from, to find a conflict when the draft is sent later. */
 type StepDraft = Answers & { $base?: Versioned }
 
-export function StepForm({ whole, guide, step, back, busy, problem, take, onDone, kept, onKeep, summary }: StepFormProps) {
+export function StepForm({ whole, guide, step, back, busy, problem, take, onDone, rejectedEntryId, kept, onKeep, summary }: StepFormProps) {
   const t = useT()
   const localize = useLocalize()
   const { form = null, again = false, words } = whole.steps.find((one) => one.step === step) ?? {}
@@ -63,7 +65,7 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
     rebase: ({ version: _version, ...next }: Versioned, nextBase: Versioned) => update(next, nextBase),
   }
   const labels = toConflictLabels(formOf(guide, form), localize)
-  const [entryId] = useState(newId)
+  const [entryId] = useState(() => rejectedEntryId ?? newId())
   // Choose the starting page once, so that it does not change while the user types.
   const [begin] = useState(Object.keys(answers).length === 0 ? undefined : ('check' as const))
   const [opening] = whole.entries
