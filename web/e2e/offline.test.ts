@@ -276,7 +276,7 @@ test('a voice note whose upload fails counts as pending, and is sent from anothe
 })
 
 test('an application keeps a long screenshot whose upload fails, and sends it later at a readable width', async () => {
-  const phone = await site.openAs('李阿香', '/services/service.low-income-family/apply', { offline: false })
+  const phone = await site.openAs('李阿香', '/services/service.low-income-family/apply')
   const buffer = await sharp({ create: { width: 1080, height: 7200, channels: 3, background: '#7a9' } })
     .jpeg()
     .toBuffer()
@@ -311,7 +311,7 @@ test('an application keeps a long screenshot whose upload fails, and sends it la
   }, `/api/files/${fileId}/content`)
   expect(size).toEqual([720, 4800])
   // The form of a later step works offline, although the service is not a common one.
-  await expect.poll(async () => (await readObjectStore(phone, 'shelf')).map(({ key }) => String(key)).join()).toContain('low-income-family')
+  await expect.poll(async () => (await readObjectStore(phone, 'shelf')).map(({ key }) => key).join()).toContain('low-income-family')
 })
 
 /** Gives a valid answer to each open field of an application's page. */

@@ -183,12 +183,12 @@ describe('the time of an offline write', () => {
 })
 
 describe('a photo', () => {
-  test('that waits through a sync keeps its command’s true time, although the clock was set back before a restart', async () => {
+  test('that waits through a sync keeps its command’s true time, although the clock was put forward before a restart', async () => {
     await setUpPhone()
     const meeting = await startMeeting()
     await time.pass(minute)
     failAll('refused')
-    phone.clockError = -3 * hour
+    phone.clockError = 3 * hour
     phone.start()
     await writeRecord(meeting)
     await time.pass(minute)
@@ -200,7 +200,7 @@ describe('a photo', () => {
       ctx.get(sql<{ offset: number }>`
         select offset_ms::float8 as offset from sync.act where account_id = ${recorder.accountId} and operation = ${putRecord.id}`),
     )
-    expect(Math.round(offset / minute)).toBe(180)
+    expect(Math.round(offset / minute)).toBe(-180)
   })
 
   test('that the server refuses is named in its command’s error, with the reason', async () => {

@@ -103,8 +103,11 @@ export function Photos({ photos, onChange }: PhotosProps) {
   )
 }
 
-/** A longer picture would be too small to read if it were shown whole. */
-const maxWholeRatio = 2
+/** A picture with these proportions would be too small to read if it were shown whole. */
+function findLongShape({ width, height }: HTMLCanvasElement): 'tall' | 'wide' | undefined {
+  if (height > 2 * width) return 'tall'
+  return width > 2 * height ? 'wide' : undefined
+}
 
 /** Redaction editor. Uses solid paint because a blur can be reversed. Closing the sheet in any way keeps the changes. */
 function RedactionSheet({ shot, onDone }: { shot: ReportMedia; onDone: (covered: ReportMedia) => void }) {
@@ -114,11 +117,7 @@ function RedactionSheet({ shot, onDone }: { shot: ReportMedia; onDone: (covered:
   const [shape, setShape] = useState<'tall' | 'wide'>()
   useEffect(() => {
     const element = canvas.current
-    if (element === null) return
-    drawn.current = drawScaled(shot.blob, element).then(() => {
-      if (element.height > element.width * maxWholeRatio) setShape('tall')
-      if (element.width > element.height * maxWholeRatio) setShape('wide')
-    })
+    if (element !== null) drawn.current = drawScaled(shot.blob, element).then(() => setShape(findLongShape(element)))
   }, [shot])
   /** A finger on the picture paints, so a slider moves it. */
   function move(percent: number) {
