@@ -5,7 +5,7 @@ import { buildApiUrl, call, callerHeaders, Problem } from '../client.ts'
 import { translate } from '../i18n.ts'
 import { idleTimeouts, sendHttpRequest, timeoutSignal } from '../request.ts'
 import type { PendingCommand } from './syncProtocol.ts'
-import { isRetryableProblem, toSyncError } from './transport.ts'
+import { fileRefusals, isRetryableProblem, toSyncError } from './transport.ts'
 import type { EncryptedStore } from './encryptedStore.ts'
 import '../party-life/meetings/photoTranslations.ts'
 
@@ -37,11 +37,9 @@ function listFiles({ body }: PendingCommand): { fileId: string; name: string }[]
 
 /**
  * A rejected file stays on the device, and the server then rejects the command with an error on that field.
- * @returns the name of a rejected file with the reason, if there is one
  * @throws `ServerUnavailableError` if a file must be sent again
  */
-export async function sendFiles(store: EncryptedStore, command: PendingCommand): Promise<string | undefined> {
-  let refusal: string | undefined
+export async function sendFiles(store: EncryptedStore, command: PendingCommand): Promise<void> {
   const allow = command.operation === 'forms.putReply' ? 'office' : undefined
   for (const { fileId, name } of listFiles(command)) {
     const file = await store.file(fileId)
@@ -55,8 +53,7 @@ export async function sendFiles(store: EncryptedStore, command: PendingCommand):
     } catch (error) {
       if (!(error instanceof Problem)) throw error
       if (isRetryableProblem(error)) throw await toSyncError(error)
-      refusal ??= `“${name}”：${error.message}`
+      fileRefusals.set(command.id, `“${name}”：${error.message}`)
     }
   }
-  return refusal
 }

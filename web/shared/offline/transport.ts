@@ -5,7 +5,6 @@ import { idleTimeouts, isReachable, timeoutSignal } from '../request.ts'
 import { chooseCommandOffset } from './clock.ts'
 import { CommandFailedError, ServerUnavailableError, type SyncTransport } from './syncProtocol.ts'
 import { getSyncState } from './syncState.ts'
-import { fileRefusals } from './uploads.ts'
 
 /** Returns whether an error is unrelated to the request's content, so that the request should be retried. */
 export const isRetryableProblem = ({ code, status }: Problem): boolean =>
@@ -16,6 +15,9 @@ export async function toSyncError({ code, status }: Problem): Promise<ServerUnav
   const isOwnFailure = code === 'OFFLINE' ? navigator.onLine && (await isReachable()) : status === 500
   return isOwnFailure ? new CommandFailedError(code) : new ServerUnavailableError(code)
 }
+
+/** By command ID, why the server refused one of its files. Its answer to the command says only that a file is missing. */
+export const fileRefusals = new Map<string, string>()
 
 export const httpTransport: SyncTransport = {
   async deliver({ id, ...written }) {

@@ -19,9 +19,6 @@ export type UploadQueue = (typeof uploadQueues)[number]
 /** By command ID, what this tab has done with its files. */
 const outcomes = new Map<string, 'sent' | 'failed'>()
 
-/** By command ID, why the server refused one of its files. Its answer to the command says only that a file is missing. */
-export const fileRefusals = new Map<string, string>()
-
 /** Can the command be sent, because it refers to no file that only this device has? */
 export const hasNoFilesToSend = ({ id, operation, body }: PendingCommand): boolean =>
   outcomes.get(id) === 'sent' || !operationsWithFiles.includes(operation) || !/"fileId":"|"fileIds":\["/.test(JSON.stringify(body ?? null))
@@ -44,8 +41,7 @@ export async function uploadPendingFiles(store: EncryptedStore, queue: UploadQue
     const files = await import('./files.ts').catch(() => undefined)
     if (files === undefined) return false
     try {
-      const refusal = await files.sendFiles(store, command)
-      if (refusal !== undefined) fileRefusals.set(command.id, refusal)
+      await files.sendFiles(store, command)
       outcomes.set(command.id, 'sent')
       onUploaded()
     } catch (error) {
