@@ -4,6 +4,7 @@ import { putContribution } from '#contract/party-life/attendance'
 import { call } from '../../../../shared/client.ts'
 import { EncryptedStore } from '../../../../shared/offline/encryptedStore.ts'
 import { keepOrUploadFile } from '../../../../shared/offline/keepFile.ts'
+import { getSyncState } from '../../../../shared/offline/syncState.ts'
 import { openIndexedDb } from '../../../../shared/openIndexedDb.ts'
 
 /** A note as earlier releases queued it, apart from the outbox. */
@@ -25,7 +26,11 @@ export const storeVoice = (fileId: string, audio: Blob): Promise<void> => keepOr
 
 async function queue({ id, organisationId, gatheringId, text, deviceAt }: LegacyNote, fileId: string, audio: Blob): Promise<void> {
   await storeVoice(fileId, audio)
-  await call(putContribution, { params: { organisationId, gatheringId, contributionId: id }, body: { text, fileId, deviceAt } })
+  const params = { organisationId, gatheringId, contributionId: id }
+  await call(putContribution, { params, body: { text, fileId, deviceAt } }).catch((error: unknown) => {
+    // The outbox keeps a rejected note, which the user can send again or discard there.
+    if (!getSyncState().told.some(({ act }) => act.params['contributionId'] === id)) throw error
+  })
 }
 
 /**
