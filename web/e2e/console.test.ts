@@ -102,7 +102,7 @@ test(
     await page.keyboard.press('Enter')
     await expect.poll(() => focusedName(page)).toMatch(/，应到$/)
     const arithmetic = page.locator('.arithmetic')
-    await arithmetic.getByText('应到 11 人，实到 2 人').waitFor()
+    await arithmetic.getByText('应到 11 人，实到 2 人', { exact: true }).waitFor()
     await arithmetic.getByText('已签到 2/11 人，满 6 人方可表决').waitFor()
     expect(await a11yViolations(page)).toEqual([])
     // The accessibility check may have moved focus. Return to the next unmarked member.
