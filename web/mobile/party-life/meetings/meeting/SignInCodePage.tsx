@@ -21,7 +21,7 @@ export function SignInCodePage(path: GatheringPath) {
       {(gathering) => (
         <Page title={t('mobile.code.title')} back={gatheringHref(gathering)}>
           {/* Hide the code if the refresh failed, because it will have expired. */}
-          <QueryBoundary request={{ ...request, data: request.failureCount > 0 ? undefined : request.data }}>
+          <QueryBoundary request={{ ...request, data: request.isError || request.failureCount > 0 ? undefined : request.data }}>
             {(code) => (
               <section className="card code">
                 <QrCodeImage text={code.url} label={t('mobile.code.picture')} />
