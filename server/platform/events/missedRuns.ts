@@ -1,4 +1,7 @@
-/** Catches up scheduled jobs after downtime, or after the clock was set back. The queue's own backfill would add every missed run, but the latest does all the work. */
+/**
+ * Catches up scheduled jobs after downtime, or after the clock was set back. The queue's own backfill would add every missed run, but the
+ * latest does all the work.
+ */
 import type { ParsedCronItem } from 'graphile-worker'
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'

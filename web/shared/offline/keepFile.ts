@@ -14,3 +14,9 @@ export async function keepOrUploadFile(fileId: string, file: Blob, name: string,
   if (store === undefined) await call(putFile, { params: { fileId }, query: { name, allow }, body: file })
   else await store.keepFile(fileId, file).catch(() => Promise.reject(new Problem('STORAGE_FULL', 0, translate('shared.storageFull'))))
 }
+
+/** Deletes a kept file that no queued command names. */
+export const discardKeptFile = (fileId: string): void =>
+  void findOpenStore()
+    ?.forgetFile(fileId)
+    .catch(() => {})

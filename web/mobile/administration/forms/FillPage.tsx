@@ -17,7 +17,7 @@ import { today } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useStoredOperation } from '../../ui/useStoredOperation.ts'
-import { discardAttachment } from './attachments.ts'
+import { discardKeptFile } from '../../../shared/offline/keepFile.ts'
 import { draftKeyOf, isReplyTo, useUnsentReplies } from './localReplies.ts'
 import { ReplyForm } from './ReplyForm.tsx'
 import { SurveyForm } from './SurveyForm.tsx'
@@ -61,7 +61,7 @@ function LoadedForm({ form }: { form: FillableForm }): ReactElement {
   const rejected = unsent.find(({ state }) => state === 'rejected')
   const [replyId] = useState(() => rejected?.id ?? newId())
   function discardDraft(): void {
-    for (const { fileId } of getAttachedFiles((loadDraft(accountId, draftKeyOf(form)) ?? {}) as Answers)) discardAttachment(fileId)
+    for (const { fileId } of getAttachedFiles((loadDraft(accountId, draftKeyOf(form)) ?? {}) as Answers)) discardKeptFile(fileId)
     saveDraft(accountId, draftKeyOf(form), null)
     setHasDraft(false)
   }

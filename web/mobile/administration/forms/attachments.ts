@@ -8,7 +8,7 @@ import type { AttachmentStore } from '../../../shared/core/cases/useFileUpload.t
 import { newId } from '../../../shared/device.ts'
 import { translate } from '../../../shared/i18n.ts'
 import { findOpenStore } from '../../../shared/offline/accountStore.ts'
-import { keepOrUploadFile } from '../../../shared/offline/keepFile.ts'
+import { discardKeptFile, keepOrUploadFile } from '../../../shared/offline/keepFile.ts'
 import { drawScaled, encodeJpeg } from '../../ui/photoCanvas.ts'
 
 /** The limits of `putFile`, checked here while the user can still choose another file. */
@@ -37,15 +37,10 @@ async function save(chosen: File): Promise<Attached> {
   return { fileId, name: file.name, mediaType: file.type }
 }
 
-export const discardAttachment = (fileId: string): void =>
-  void findOpenStore()
-    ?.forgetFile(fileId)
-    .catch(() => {})
-
 export const createAttachmentStore = (replyId: string): AttachmentStore => ({
   accept: `image/*,${documentExtensions}`,
   save,
-  discard: discardAttachment,
+  discard: discardKeptFile,
   async load(fileId) {
     const stored = await findOpenStore()?.file(fileId)
     if (stored !== undefined) return new File([stored], fileId)

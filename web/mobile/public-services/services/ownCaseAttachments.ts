@@ -4,7 +4,7 @@ import { Problem } from '../../../shared/client.ts'
 import { type AttachmentStore, uploadAttachment } from '../../../shared/core/cases/useFileUpload.ts'
 import { newId } from '../../../shared/device.ts'
 import { findOpenStore } from '../../../shared/offline/accountStore.ts'
-import { keepOrUploadFile } from '../../../shared/offline/keepFile.ts'
+import { discardKeptFile, keepOrUploadFile } from '../../../shared/offline/keepFile.ts'
 import { getSyncState } from '../../../shared/offline/syncState.ts'
 import { isRetryableProblem } from '../../../shared/offline/transport.ts'
 
@@ -21,4 +21,4 @@ async function save(file: File): Promise<Attached> {
   return attached
 }
 
-export const ownCaseAttachments: AttachmentStore = { save, discard: (fileId) => void findOpenStore()?.forgetFile(fileId) }
+export const ownCaseAttachments: AttachmentStore = { save, discard: discardKeptFile }

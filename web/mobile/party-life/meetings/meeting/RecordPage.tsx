@@ -35,7 +35,8 @@ import { Contributions } from './Contributions.tsx'
 import { useDraft } from './draft.ts'
 import { type GatheringPath, gatheringHref, useLatestGathering } from './gathering.ts'
 import { PhotosField } from './Photos.tsx'
-import { applyPhotoChanges, discardPhotos, type PhotoChanges } from './photoStore.ts'
+import { discardKeptFile } from '../../../../shared/offline/keepFile.ts'
+import { applyPhotoChanges, type PhotoChanges } from './photoStore.ts'
 import { RecordAttendance } from './RecordAttendance.tsx'
 import { RecordItem, Speeches } from './RecordItem.tsx'
 import { WithGathering } from './WithGathering.tsx'
@@ -93,7 +94,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
     if ((!navigator.onLine || !getSyncState().reached) && !fileIds.every(isSaved))
       await call(putRecord, { params, body: { ...body, fileIds: fileIds.filter(isSaved) } })
     await call(putRecord, { params, body })
-    discardPhotos(draft.value.removedPhotos.filter((fileId) => !isSaved(fileId)))
+    for (const fileId of draft.value.removedPhotos) if (!isSaved(fileId)) discardKeptFile(fileId)
     return true
   }
 

@@ -41,8 +41,3 @@ export async function loadPhoto({ organisationId, id: gatheringId }: Gathering, 
     callForFile(getFile, { params: { fileId } }),
   )
 }
-
-/** Deletes photos that no queued command refers to. */
-export function discardPhotos(fileIds: readonly string[]): void {
-  for (const fileId of fileIds) void findOpenStore()?.forgetFile(fileId)
-}
