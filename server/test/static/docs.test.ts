@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { expect, test } from 'vitest'
+import { benchmarks } from '../../../bench/benchmarks.ts'
 
 const root = join(import.meta.dirname, '../../..')
 const exists = (path: string): boolean => existsSync(join(root, path))
@@ -41,8 +42,19 @@ const argumentFiles: Record<string, RegExp> = {
   keys: /^server\/platform\/.*\/key\w*\.ts$/,
 }
 
+/** Finds the file that a command runs. For `npm run bench`, that is the file of the named benchmark. */
+function findEntry(script: string, words: string[]): string | undefined {
+  if (script !== 'bench') return scripts[script]?.split(' ').findLast((word) => /\.(ts|mjs)$/.test(word))
+  const firstArgument = words.find((word) => word !== '' && word !== '--') ?? ''
+  if (firstArgument === '--list') return 'bench/run.ts'
+  if (!/^[a-z]/.test(firstArgument)) return 'bench/main.ts'
+  const benchmark = benchmarks.find(({ name }) => name === firstArgument)
+  return benchmark === undefined ? undefined : `bench/${benchmark.file}`
+}
+
 function acceptsArguments(script: string, words: string[]): boolean {
-  const entry = scripts[script]?.split(' ').findLast((word) => /\.(ts|mjs)$/.test(word))
+  const entry = findEntry(script, words)
+  if (script === 'bench' && entry === undefined) return false
   if (entry === undefined || entry.startsWith('node_modules/')) return script in scripts
   const code = [entry, ...files.filter((path) => argumentFiles[script]?.test(path) === true)].map(readCode).join('\n')
   const isDefined = (word: string): boolean => new RegExp(`'(--)?${word}'|\\b${word}:`).test(code)
@@ -152,6 +164,8 @@ const checks: { kind: string; find: (markdown: string, doc: string) => string[];
       'npm run backup -- --missing',
       'npm run rebuild -- duties.states',
       'npm run bench -- --only lists,missing',
+      'npm run bench -- missing',
+      'npm run bench -- media --small',
     ],
   },
   { kind: 'page label', find: findUnknownLabels, mistakes: ['Open 其他窗口收的件.', 'Open 安全管理 › 短信设置.'] },
