@@ -1,5 +1,5 @@
 /**
- * `npm run bench:analytics`: builds the facts of a province's tree from real tables, compares a question with the same query on those
+ * `npm run bench -- analytics`: builds the facts of a province's tree from real tables, compares a question with the same query on those
  * tables, then replaces the facts by synthetic ones of full size and asks a mix of questions. Prints Markdown in about six minutes.
  */
 import { stat } from 'node:fs/promises'

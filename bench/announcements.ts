@@ -1,5 +1,5 @@
 /**
- * `npm run bench:announcements`: sends a notice to every organisation of a province through a real server, then reminds, corrects and
+ * `npm run bench -- announcements`: sends a notice to every organisation of a province through a real server, then reminds, corrects and
  * withdraws. Each organisation has one officer. Prints Markdown. Targets: accepted in 1 s, in all inboxes in 120 s.
  *   --branches <n>  default: 150,000
  *   --data <folder> keeps the data for the next run

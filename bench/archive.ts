@@ -1,5 +1,5 @@
 /**
- * `npm run bench:archive`: runs the archive commands on a county with a year of meetings and dues. Exits with 1 when a target is missed.
+ * `npm run bench -- archive`: runs the archive commands on a county with a year of meetings and dues. Exits with 1 when a target is missed.
  *   --scale <n>   1 is 820 organisations, 14,000 members and 1,400 posts
  */
 import { execFile } from 'node:child_process'

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:boards`: on a generated province and a real server, times the opening of each board and the way from a commit to 200
+ * `npm run bench -- boards`: on a generated province and a real server, times the opening of each board and the way from a commit to 200
  * walls, then rotates a wall in a real browser through 72 hours. Prints Markdown.
  *   --size <name>  full, medium (all branches, a fifth of the members) or small (a hundredth)
  *   --hours <n>    simulated hours of rotation; 0 skips it

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:changes`: merges branches and moves a county, and times each until all records have followed. Prints Markdown.
+ * `npm run bench -- changes`: merges branches and moves a county, and times each until all records have followed. Prints Markdown.
  * Targets: a merger in 1 s, a county in a minute.
  *   --branches <n>  default: 150,000, each with 15 members and 10 meetings
  *   --data <folder> keeps the data for the next run

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:downloads`: downloads the same content over loopback HTTP, encrypted and as a plain file stream, in turns. Prints median
- * times as Markdown. Client and server share this process, and there is no TLS. Both variants run the same query.
+ * `npm run bench -- downloads`: downloads the same content over loopback HTTP, encrypted and as a plain file stream, in turns. Prints
+ * median times as Markdown. Client and server share this process, and there is no TLS. Both variants run the same query.
  */
 import { randomBytes, randomUUID } from 'node:crypto'
 import { get } from 'node:http'

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:dues`: times the dues summary of a province of 130,000 branches, under row-level security and with the sign-in policy on.
- * The totals are mock rows for 13 months, which stand for 2.3 million members. No branch waits to be counted.
+ * `npm run bench -- dues`: times the dues summary of a province of 130,000 branches, under row-level security and with the sign-in policy
+ * on. The totals are mock rows for 13 months, which stand for 2.3 million members. No branch waits to be counted.
  */
 import { randomUUID } from 'node:crypto'
 import { proposedSignInPolicy } from '#contract/portal/signInPolicy'

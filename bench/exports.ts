@@ -1,5 +1,5 @@
 /**
- * `npm run bench:exports`: exports a roster through the API of a real server, then again while the server is killed halfway. Prints
+ * `npm run bench -- exports`: exports a roster through the API of a real server, then again while the server is killed halfway. Prints
  * Markdown. Memory and CPU time are the server's, which only Linux reports.
  *   --members <n>   default: 234,000, a prefecture
  *   --data <folder> keeps the data for the next run

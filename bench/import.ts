@@ -1,5 +1,5 @@
 /**
- * `npm run bench:import`: imports a county's workbooks through the API of a real server on an empty database. Prints Markdown, and
+ * `npm run bench -- import`: imports a county's workbooks through the API of a real server on an empty database. Prints Markdown, and
  * exits with 1 when a target is missed. Memory is the server's peak resident size, which only Linux reports.
  *   --scale <n>   of the first run; 1 is 820 organisations, 14,000 members and 1,400 posts. The second run has ten times as many.
  *   --only <parts>  of county,update,tenfold,limits

@@ -1,4 +1,4 @@
-/** Generates fictitious workbooks for `npm run bench:import`. At scale 1: 820 organisations, 14,000 members and 1,400 posts. */
+/** Generates fictitious workbooks for `npm run bench -- import`. At scale 1: 820 organisations, 14,000 members and 1,400 posts. */
 import { PassThrough } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import exceljs from 'exceljs'

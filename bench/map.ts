@@ -1,6 +1,6 @@
 /**
- * `npm run bench:map`: measures frame times while panning the command map of the demo's province in a real browser. Runs with all stations
- * alternate with runs on the same map without any layer. Frames are at least 16.7 ms apart, so 1.00 × means that none is dropped.
+ * `npm run bench -- map`: measures frame times while panning the command map of the demo's province in a real browser. Runs with all
+ * stations alternate with runs on the same map without any layer. Frames are at least 16.7 ms apart, so 1.00 × means that none is dropped.
  *   --data <folder>  keeps the demo there for the next run
  *   --url <url>      uses a demo that is already running
  *   --frames <n>     frames per run; each view has three runs

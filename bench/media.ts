@@ -1,6 +1,6 @@
 /**
- * `npm run bench:media`: measures transcoding, upload memory, segment serving, live delay and playback on weak networks, on a real server.
- * Prints Markdown in seven to fifteen minutes. Needs Linux, `ffmpeg`, `nginx`, `wrk` and 10 GB of free disk space.
+ * `npm run bench -- media`: measures transcoding, upload memory, segment serving, live delay and playback on weak networks, on a real
+ * server. Prints Markdown in seven to fifteen minutes. Needs Linux, `ffmpeg`, `nginx`, `wrk` and 10 GB of free disk space.
  *   --seconds <n>  length of the video, 12 or more; default 45
  */
 import { execFile } from 'node:child_process'

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:pass`: measures offline verification of activity passes in a real browser. Verifies presentations of 20,000 holders
+ * `npm run bench -- pass`: measures offline verification of activity passes in a real browser. Verifies presentations of 20,000 holders
  * against three full status lists, alternating with a baseline that checks only the signatures. Prints Markdown.
  */
 import { fileURLToPath } from 'node:url'

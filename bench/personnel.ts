@@ -1,6 +1,6 @@
 /**
- * `npm run bench:personnel`: imports a zip of `.lrmx` forms into an empty intranet, copies the files until one office has many, and times
- * searches. The server and its worker run in this process. Prints Markdown.
+ * `npm run bench -- personnel`: imports a zip of `.lrmx` forms into an empty intranet, copies the files until one office has many, and
+ * times searches. The server and its worker run in this process. Prints Markdown.
  *   --forms <n>  default 1000
  *   --files <n>  default 50000
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:readers`: reads a generated question bank, Word file and statement at two sizes, each in a process of its own.
+ * `npm run bench -- readers`: reads a generated question bank, Word file and statement at two sizes, each in a process of its own.
  * Prints Markdown. Targets: ten times the size takes at most twelve times the CPU time, and under 600 MB.
  */
 import { execFileSync } from 'node:child_process'

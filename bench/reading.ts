@@ -1,5 +1,5 @@
 /**
- * `npm run bench:reading`: measures server and PostgreSQL CPU time per read on the demo's 30,000 members. A request that reads one row
+ * `npm run bench -- reading`: measures server and PostgreSQL CPU time per read on the demo's 30,000 members. A request that reads one row
  * shows the fixed cost of every request.
  *   --data <folder>  keeps the demo there for the next run
  *   --seconds <n>    duration of a run; each query has three runs

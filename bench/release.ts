@@ -1,5 +1,5 @@
 /**
- * `npm run bench:release -- <checkout>`: compares member searches after a start, and a county's member and meeting lists, with an earlier
+ * `npm run bench -- release <checkout>`: compares member searches after a start, and a county's member and meeting lists, with an earlier
  * release on the same rows.
  * The release generates a province, and this version upgrades a copy of it. Both run without a worker, on one PostgreSQL.
  *   <checkout>       a clone of the release, with its packages installed
@@ -28,7 +28,7 @@ const { values: options, positionals } = parseArgs({
   allowPositionals: true,
 })
 const [checkout] = positionals
-if (checkout === undefined) throw new Error('name the folder of the earlier release: npm run bench:release -- <checkout>')
+if (checkout === undefined) throw new Error('name the folder of the earlier release: npm run bench -- release <checkout>')
 
 const size: province.ProvinceSize = { branches: 148_880, members: 2_300_000, gatherings: 1_500_000 }
 const countyLevel = 3

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:reports`: measures hand-overs per report, and latency with five million stored reports. Prints Markdown.
+ * `npm run bench -- reports`: measures hand-overs per report, and latency with five million stored reports. Prints Markdown.
  *   --data <folder>  keeps the reports there for the next run
  *   --months <n>     months of reports to generate, 3 to 36 (the default), with about 137,000 reports each
  *   --only <parts>   any of hand-overs,lists,burst,joining

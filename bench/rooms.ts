@@ -1,5 +1,5 @@
 /**
- * `npm run bench:rooms`: measures video rooms' CPU cost, latency and quality on a bad network. Prints Markdown in about three minutes.
+ * `npm run bench -- rooms`: measures video rooms' CPU cost, latency and quality on a bad network. Prints Markdown in about three minutes.
  * `-- load`, `-- lines` or `-- hour` runs one part. `ENGINE=janus` uses Janus.
  */
 import { randomUUID } from 'node:crypto'

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:training`: imports questions, lets candidates hand in an exam, and tours a kiosk, on a real server. Prints Markdown in
+ * `npm run bench -- training`: imports questions, lets candidates hand in an exam, and tours a kiosk, on a real server. Prints Markdown in
  * about six minutes.
  */
 import { randomUUID } from 'node:crypto'

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:visit`: measures the phone app's load time on a slow phone: the first visit on a slow network, the second offline. Builds
- * the pages and a demo in a temporary folder, then opens each visit in a new browser context.
+ * `npm run bench -- visit`: measures the phone app's load time on a slow phone: the first visit on a slow network, the second offline.
+ * Builds the pages and a demo in a temporary folder, then opens each visit in a new browser context.
  *   --data <folder>  keeps the demo there for the next run
  */
 import { type ChildProcess, fork } from 'node:child_process'

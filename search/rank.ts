@@ -37,7 +37,7 @@ const directAnswers: ReadonlySet<SearchKind> = new Set(['answer', 'service', 'do
 /** Every guide states these, so a question for one of them matches the service item. */
 const guideFacts = '申请 材料 条件 流程 收费 多少钱 每月 每年 多久 什么时候'
 
-/** Tuned with `npm run bench:questions`. A word counts 1 in the title or alias that matches best. */
+/** Tuned with `npm run bench -- questions`. A word counts 1 in the title or alias that matches best. */
 const weights = {
   exactTitle: 1.6,
   /** It rises towards `exactTitle` with the share of the title. */

@@ -29,7 +29,7 @@ const facts: readonly { asks: RegExp; states: RegExp }[] = [
 
 const findFactAsked = (question: string) => facts.find(({ asks }) => asks.test(question))
 
-/** Beside a weight of 1 for the score. Fitted to the tuning sets of `npm run bench:questions`. */
+/** Beside a weight of 1 for the score. Fitted to the tuning sets of `npm run bench -- questions`. */
 const weights = { phrases: 1.35, lead: 2.6, overview: -0.25, fact: 0.3 }
 const maxLead = 0.3
 /** A weaker result is no rival. */

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:overload`: finds a local cluster's peak throughput, then offers it three times that. Each round measures both, so that
+ * `npm run bench -- overload`: finds a local cluster's peak throughput, then offers it three times that. Each round measures both, so that
  * their ratio does not depend on the machine. The generator shares the cores with the whole cluster.
  */
 import { addCallers } from '../callers.ts'

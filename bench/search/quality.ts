@@ -1,5 +1,5 @@
 /**
- * `npm run bench:questions`: asks a running demo the labelled questions, and classes each first result. Wait for the demo's history.
+ * `npm run bench -- questions`: asks a running demo the labelled questions, and classes each first result. Wait for the demo's history.
  * It lists the misses of the tuning sets only. Targets: 90 % right in `heldOut`; 85 % right and under 1 % misleading in `faqHeldOut`.
  *   --port <n>    default: 8080
  *   --set <name>  tuning (default), heldOut, faqTuning, faqHeldOut or spokenTuning; do not tune on a held-out set

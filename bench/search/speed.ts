@@ -1,6 +1,7 @@
 /**
- * `npm run bench:search`: times the first 200 tuning questions, except those about figures, on a new installation and again with 100,000 documents
- * and 4,760 service items. The documents are made of sentences of the answers and guides, so far more of them match than real ones would.
+ * `npm run bench -- search`: times the first 200 tuning questions, except those about figures, on a new installation and again with 100,000
+ * documents and 4,760 service items. The documents are made of sentences of the answers and guides, so far more of them match than real
+ * ones would.
  * Target: p95 100 ms.
  */
 import { search } from '#contract/data/search'

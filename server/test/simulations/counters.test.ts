@@ -1,6 +1,6 @@
 /**
- * Offline counters lose no application, create no duplicate and issue no number twice (docs/adr/0027). `npm run bench:counters` runs 10,000
- * histories.
+ * Offline counters lose no application, create no duplicate and issue no number twice (docs/adr/0027). `npm run bench -- counters` runs
+ * 10,000 histories.
  *
  * These tests fail without the lock between tabs, with overlapping leases, without merging of duplicates, without slips, or if a case is
  * dated by its arrival at the server.

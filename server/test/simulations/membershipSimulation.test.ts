@@ -1,4 +1,4 @@
-/** Runs random member histories, up to 100 per test app (membershipSimulation.ts). `npm run bench:lives` runs 10,000. */
+/** Runs random member histories, up to 100 per test app (membershipSimulation.ts). `npm run bench -- lives` runs 10,000. */
 import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { type EventCounts, runMembershipSimulation } from './membershipSimulation.ts'

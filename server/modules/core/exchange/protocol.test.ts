@@ -5,7 +5,7 @@ import * as core from './protocol.ts'
 const runs = Number(process.env['HISTORIES'] ?? 60)
 const initialState: core.Acknowledgements = { heard: null, typed: null, reach: 0 }
 
-/** Runs the first few of the 10,000 simulations in `npm run bench:discs`. */
+/** Runs the first few of the 10,000 simulations in `npm run bench -- discs`. */
 test('in random histories both zones converge, only allowlisted data leaves, and each fault is identified', async () => {
   const counts = await runSimulations(runs)
   if (runs > 60) console.table(counts)

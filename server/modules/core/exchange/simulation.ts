@@ -1,7 +1,7 @@
 /**
  * Simulates random package deliveries in both directions between two zones, with real keys and files. Used by protocol.test.ts and `npm run
- * bench:discs`. Each zone keeps its state in memory and calls the server's protocol functions. The reference model tracks only the numbers
- * that arrived and the last value written.
+ * bench -- discs`. Each zone keeps its state in memory and calls the server's protocol functions. The reference model tracks only the
+ * numbers that arrived and the last value written.
  */
 import assert from 'node:assert/strict'
 import type { Zone } from '#contract/core/exchange'

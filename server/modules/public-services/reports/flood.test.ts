@@ -1,5 +1,5 @@
 /**
- * Tests overload: more reports than the request queue holds, alongside members' requests. `npm run bench:reports` measures members'
+ * Tests overload: more reports than the request queue holds, alongside members' requests. `npm run bench -- reports` measures members'
  * latency.
  */
 import { randomUUID } from 'node:crypto'
