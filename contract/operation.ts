@@ -83,6 +83,8 @@ export interface Operation<
   query?: Query
   body?: Body
   returns: Returns
+  /** The fields by which a list can be sorted. Set by `listOperation`. */
+  sorts?: readonly string[]
   /** Error codes in addition to the common ones. */
   fails?: readonly string[]
   /** Maximum body size in bytes. Default: 1 MiB. */

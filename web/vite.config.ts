@@ -36,7 +36,7 @@ const styleNonce: Plugin = {
 }
 
 /** The operation properties that a page needs to make a call. The rest, especially the schemas, is used only by the server. */
-const clientProperties = new Set(['id', 'method', 'path', 'offline', 'stream', 'root', 'nameless', 'onlyReads', 'slow'])
+const clientProperties = new Set(['id', 'method', 'path', 'offline', 'stream', 'root', 'nameless', 'onlyReads', 'slow', 'sorts'])
 const schemaProperties = new Set(['params', 'query', 'body', 'returns'])
 
 /**
@@ -61,12 +61,10 @@ const stripContract: Plugin = {
           if (init?.type !== 'CallExpression' && init?.type !== 'ObjectExpression') continue
           changes.push([init.start, init.start, '/* @__PURE__ */ (() => ('])
           const [declared] = init.type === 'CallExpression' ? init.arguments : []
-          if (
-            init.type === 'CallExpression' &&
-            init.callee.type === 'Identifier' &&
-            init.callee.name === 'operation' &&
-            declared?.type === 'ObjectExpression'
-          )
+          const callee = init.type === 'CallExpression' && init.callee.type === 'Identifier' ? init.callee : undefined
+          // It only adds schemas, so its argument can stand for its result.
+          if (callee?.name === 'listOperation') changes.push([callee.start, callee.end, ''])
+          if ((callee?.name === 'operation' || callee?.name === 'listOperation') && declared?.type === 'ObjectExpression')
             for (const part of declared.properties) {
               // A spread from another operation has already been stripped there.
               if (part.type !== 'Property') continue
