@@ -1,6 +1,7 @@
 /** Announcements (通知公告): notices to lower organisations, which sign for them. Reading is never recorded. */
 import { z } from 'zod'
 import { organisationKinds } from '../directory/organisations.ts'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { Day, Done, Id, idParams, line, Moment, page, PageQuery, text, Version } from '../schemas.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
@@ -134,13 +135,14 @@ export const countAnnouncementAudience = operation({
   returns: z.object({ organisations: z.int(), signing: z.int(), unstaffed: z.int() }),
 })
 
-export const listSentAnnouncements = operation({
+export const listSentAnnouncements = listOperation({
   id: 'announcements.listSent',
   method: 'GET',
   path: '/announcements',
   summary: { zh: '查询本组织发出的通知', en: 'List my organisation’s announcements' },
   access: senders,
   query: PageQuery.extend({ q: text(100).optional(), state: z.enum(announcementStates).optional() }),
+  sorts: ['title', 'sendAt', 'dueOn'],
   returns: page(SentAnnouncementRow),
 })
 
@@ -247,13 +249,14 @@ export const remindAnnouncementRecipients = operation({
   fails: ['WRONG_STATE'],
 })
 
-export const listReceivedAnnouncements = operation({
+export const listReceivedAnnouncements = listOperation({
   id: 'announcements.listReceived',
   method: 'GET',
   path: '/me/announcements',
   summary: { zh: '查询收到的通知', en: 'List the announcements for my posts, unsigned ones first' },
   access: { self: true },
   query: PageQuery.extend({ q: text(100).optional(), unsigned: z.enum(['true']).optional() }),
+  sorts: ['title', 'issuerName', 'sendAt', 'dueOn'],
   returns: page(ReceivedAnnouncementRow),
 })
 

@@ -1,6 +1,7 @@
 /** An office's own forms (自定义表单): drafts, published versions, replies and totals. */
 import { z } from 'zod'
 import { acting, browsing } from '../core/cases.ts'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { Day, Done, Id, idParams, Moment, page, PageQuery, Sentence, text, Version, optionalVersion, line } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -104,7 +105,7 @@ const formParams = idParams('organisationId', 'formId')
 const existing = { ...acting, afterEnd: true } as const
 const Search = text(60).optional()
 
-export const listForms = operation({
+export const listForms = listOperation({
   id: 'forms.listForms',
   method: 'GET',
   path: '/organisations/:organisationId/forms',
@@ -112,6 +113,7 @@ export const listForms = operation({
   access: existing,
   params: idParams('organisationId'),
   query: PageQuery.extend({ q: Search, state: z.enum(formStates).optional() }),
+  sorts: ['title', 'closesOn', 'updatedAt'],
   returns: page(FormRow),
 })
 

@@ -1,5 +1,6 @@
 /** The local knowledge base (政策问答): an office's documents and answers, and questions to the superior. */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { AreaCode, County, Day, Done, Id, idParams, line, Moment, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
@@ -159,7 +160,7 @@ export const putKnowledgeWithdrawal = operation({
   fails: ['WRONG_STATE'],
 })
 
-export const listKnowledgeDocuments = operation({
+export const listKnowledgeDocuments = listOperation({
   id: 'knowledge.listDocuments',
   method: 'GET',
   path: '/knowledge/documents',
@@ -171,6 +172,7 @@ export const listKnowledgeDocuments = operation({
     state: z.enum(knowledgeStates).optional(),
     county: County.optional(),
   }),
+  sorts: ['title', 'documentNo', 'effectiveFrom'],
   returns: page(DocumentRow),
 })
 
@@ -200,23 +202,25 @@ export const askSuperior = operation({
   fails: ['ID_TAKEN', 'WRONG_STATE'],
 })
 
-export const listAskedQuestions = operation({
+export const listAskedQuestions = listOperation({
   id: 'knowledge.listAskedQuestions',
   method: 'GET',
   path: '/me/knowledge/questions',
   summary: { zh: '查询我的提问及答复', en: 'List my questions and their replies' },
   access: { self: true },
   query: PageQuery,
+  sorts: ['askerName', 'askedAt'],
   returns: page(Question),
 })
 
-export const listReceivedQuestions = operation({
+export const listReceivedQuestions = listOperation({
   id: 'knowledge.listReceivedQuestions',
   method: 'GET',
   path: '/knowledge/questions',
   summary: { zh: '查询收到的提问', en: 'List the questions to my office, waiting ones first' },
   access: keepers,
   query: PageQuery,
+  sorts: ['askerName', 'askedAt'],
   returns: page(Question),
 })
 

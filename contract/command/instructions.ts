@@ -1,5 +1,6 @@
 /** Instructions (督办): an order to a unit with a deadline, about that unit, an incident or a warning. */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { AreaCode, Done, Id, idParams, line, Moment, page, PageQuery } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -63,7 +64,7 @@ export const getActionTarget = operation({
   fails: ['NOT_FOUND'],
 })
 
-export const listInstructions = operation({
+export const listInstructions = listOperation({
   id: 'incidents.listInstructions',
   method: 'GET',
   path,
@@ -74,6 +75,7 @@ export const listInstructions = operation({
     state: z.enum(instructionStates).optional(),
     q: line(60).optional(),
   }),
+  sorts: ['unitName', 'dueAt', 'sender'],
   returns: page(Instruction),
 })
 

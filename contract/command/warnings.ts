@@ -1,5 +1,6 @@
 /** Warnings (预警): a jurisdiction's rules on figures and equipment. A warning lasts as long as its cause. */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { AreaCode, Done, Id, idParams, line, Moment, page, PageQuery, Sentence, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -77,7 +78,7 @@ const Warning = z.object({
 })
 export type Warning = z.output<typeof Warning>
 
-export const listWarnings = operation({
+export const listWarnings = listOperation({
   id: 'warnings.listWarnings',
   method: 'GET',
   path: '/command/warnings',
@@ -90,6 +91,7 @@ export const listWarnings = operation({
     level: z.enum(incidentLevels).optional(),
     areaCode: AreaCode.optional(),
   }),
+  sorts: ['ruleName', 'areaName', 'raisedAt'],
   returns: page(Warning),
 })
 

@@ -1,5 +1,6 @@
 /** Batches (任免批次): several appointments and removals that one meeting decides. Each person has a case of their own. Intranet only. */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { Day, Done, Id, idParams, line, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -58,7 +59,7 @@ export const putBatch = operation({
   fails: ['OWN_FILE', 'ID_TAKEN', 'WRONG_STATE'],
 })
 
-export const listBatches = operation({
+export const listBatches = listOperation({
   id: 'appointments.listBatches',
   method: 'GET',
   path: batches,
@@ -66,6 +67,7 @@ export const listBatches = operation({
   access: keeping,
   params: idParams('organisationId'),
   query: PageQuery.extend({ q: text(60).optional() }),
+  sorts: ['title', 'byName', 'createdAt'],
   returns: page(z.object({ id: Id, title: z.string(), createdAt: Moment, byName: z.string(), appointments: z.int(), removals: z.int() })),
 })
 

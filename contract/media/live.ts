@@ -1,5 +1,6 @@
 /** Live broadcasts (直播): their announcement, the signal from a browser or an RTMP encoder, HLS playback and the replay. */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { County, Done, Id, idParams, line, Moment, page, PageQuery, text, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -56,7 +57,7 @@ export const Broadcast = z.object({
     .nullable(),
 })
 
-export const listBroadcasts = operation({
+export const listBroadcasts = listOperation({
   id: 'live.listBroadcasts',
   method: 'GET',
   path: '/broadcasts',
@@ -64,6 +65,7 @@ export const listBroadcasts = operation({
   access: { public: true },
   /** `county` keeps other places' public broadcasts out. `q` searches the title and the speaker. */
   query: PageQuery.extend({ county: County.optional(), q: line(60).optional(), state: z.enum(broadcastStates).optional() }),
+  sorts: ['title', 'startsAt', 'speaker'],
   /** Without FFmpeg, broadcasts can be announced but not sent. */
   returns: page(Broadcast).extend({ hasFfmpeg: z.boolean() }),
 })

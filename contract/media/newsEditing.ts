@@ -6,6 +6,7 @@
  */
 import { z } from 'zod'
 import { editing, handling } from '../core/cases.ts'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { Day, Done, Id, idParams, line, Moment, optionalVersion, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -116,7 +117,7 @@ const draftPath = `${newsPath}/drafts/:articleId`
 const organisationParams = idParams('organisationId')
 const draftParams = idParams('organisationId', 'articleId')
 
-export const listDrafts = operation({
+export const listDrafts = listOperation({
   id: 'news.listDrafts',
   method: 'GET',
   path: `${newsPath}/drafts`,
@@ -125,6 +126,7 @@ export const listDrafts = operation({
   params: organisationParams,
   /** `q` searches the titles. */
   query: PageQuery.extend({ q: line(60).optional(), status: z.enum(articleStatuses).optional(), channelId: ChannelId.optional() }),
+  sorts: ['title', 'editorName', 'updatedAt'],
   returns: page(DraftRow),
 })
 
@@ -320,7 +322,7 @@ export const deletePlacement = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
 
-export const listSubmissions = operation({
+export const listSubmissions = listOperation({
   id: 'news.listSubmissions',
   method: 'GET',
   path: `${newsPath}/submissions`,
@@ -332,6 +334,7 @@ export const listSubmissions = operation({
     state: z.enum(submissionStates).optional(),
     q: line(60).optional(),
   }),
+  sorts: ['title', 'submittedAt'],
   returns: page(Submission),
 })
 

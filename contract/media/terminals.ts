@@ -1,5 +1,6 @@
 /** Station terminals (远程教育站点): televisions that follow a weekly schedule, and the pages from which officers run them. */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { Day, Done, Id, idParams, line, Moment, optionalVersion, page, PageQuery, Sentence, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -191,7 +192,7 @@ export const Terminal = z.object({
   nameVersion: Version,
 })
 
-export const listTerminals = operation({
+export const listTerminals = listOperation({
   id: 'terminals.listTerminals',
   method: 'GET',
   path: terminalsPath,
@@ -200,6 +201,7 @@ export const listTerminals = operation({
   params: idParams('organisationId'),
   /** `q` searches the names of the terminal and its organisation. */
   query: PageQuery.extend({ q: line(60).optional(), state: z.enum(terminalStates).optional() }),
+  sorts: ['organisationName', 'name', 'seenAt', 'usedBytes'],
   returns: page(Terminal),
 })
 

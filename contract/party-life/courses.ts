@@ -3,6 +3,7 @@
  * Only finished chapters are stored. Positions, notes and practice stay on the learner's device.
  */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { Day, Id, idParams, line, Moment, page, PageQuery, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -61,7 +62,7 @@ export const finishChapter = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
 
-export const listAssignments = operation({
+export const listAssignments = listOperation({
   id: 'study.listAssignments',
   method: 'GET',
   path: '/organisations/:organisationId/study-assignments',
@@ -69,6 +70,7 @@ export const listAssignments = operation({
   access: { may: 'follow:study', within: 'organisationId', expect: followers },
   params: idParams('organisationId'),
   query: PageQuery,
+  sorts: ['title', 'dueOn'],
   returns: page(Assignment),
 })
 

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import { AgendaItem, gatheringModes, segmentKinds } from './meetings.ts'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, line, Moment, Month, page, PageQuery, text, Version } from '../schemas.ts'
@@ -143,7 +144,7 @@ export const putSeries = operation({
 
 const kitParams = idParams('organisationId', 'kitId')
 
-export const listKits = operation({
+export const listKits = listOperation({
   id: 'plans.listKits',
   method: 'GET',
   path: '/organisations/:organisationId/kits',
@@ -151,6 +152,7 @@ export const listKits = operation({
   access: { may: 'read:plan', within: 'organisationId', expect: readers },
   params: idParams('organisationId'),
   query: PageQuery,
+  sorts: ['month', 'title'],
   returns: page(Kit),
 })
 

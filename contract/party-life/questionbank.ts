@@ -1,5 +1,6 @@
 /** The question bank (题库) of an organisation, and practice by topic. */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { Id, idParams, line, Moment, page, PageQuery, text, Version } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -36,7 +37,7 @@ const QuestionFilter = z.strictObject({
   retired: z.literal('true').optional(),
 })
 
-export const listBankQuestions = operation({
+export const listBankQuestions = listOperation({
   id: 'questionbank.listQuestions',
   method: 'GET',
   path: '/organisations/:organisationId/questions',
@@ -44,6 +45,7 @@ export const listBankQuestions = operation({
   access: authoring,
   params: idParams('organisationId'),
   query: PageQuery.extend(QuestionFilter.shape),
+  sorts: ['stem', 'topic'],
   returns: page(BankQuestion).extend({
     /** The questions in use, whatever the filter. */
     counts: z.array(z.object({ topic: z.string(), type: z.enum(questionTypes), usage: z.enum(questionUsages), count: z.int() })),

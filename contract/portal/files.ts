@@ -1,5 +1,6 @@
 /** Files: content-addressed, type sniffed, images re-encoded without EXIF. */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { Id, idParams, line, Day, Done, Moment, page, PageQuery } from '../schemas.ts'
 
@@ -39,13 +40,14 @@ export const getFile = operation({
   fails: ['NOT_FOUND'],
 })
 
-export const listUnusedFiles = operation({
+export const listUnusedFiles = listOperation({
   id: 'files.listUnusedFiles',
   method: 'GET',
   path: '/me/unused-files',
   summary: { zh: '查询本人未使用的文件', en: 'List my uploads that no record uses' },
   access: { self: true },
   query: PageQuery,
+  sorts: ['name', 'bytes', 'createdAt'],
   returns: page(
     File.omit({ sha256: true }).extend({
       createdAt: Moment,

@@ -1,5 +1,6 @@
 /** Post batches 批量授岗: many posts proposed at once and approved by a second person. */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { roleNames } from '../roles.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
@@ -67,23 +68,25 @@ const reading = {
   },
 } as const
 
-export const listPostBatches = operation({
+export const listPostBatches = listOperation({
   id: 'identity.listPostBatches',
   method: 'GET',
   path: '/post-batches',
   summary: { zh: '查询批量授岗批次', en: 'List the post batches in my scope, newest first' },
   access: reading,
   query: PageQuery.extend({ q: line(60).optional(), state: z.enum(postBatchStates).optional() }),
+  sorts: ['title', 'proposerName', 'createdAt'],
   returns: page(PostBatch),
 })
 
-export const listPostProposals = operation({
+export const listPostProposals = listOperation({
   id: 'identity.listPostProposals',
   method: 'GET',
   path: '/post-proposals',
   summary: { zh: '查询批次的授岗名单', en: "List a batch's proposed posts" },
   access: reading,
   query: PageQuery.extend({ batchId: Id, q: line(60).optional(), state: z.enum(postProposalStates).optional() }),
+  sorts: ['name', 'organisationName'],
   returns: page(PostProposal).extend({
     batch: PostBatch,
     /** While the batch is pending: the nearest people who can approve it. */

@@ -1,5 +1,6 @@
 /** A person's rights over their data 个人信息权利: copy, correction, erasure, withdrawal of consent and account closure. Source: PIPL-RIGHTS. */
 import { z } from 'zod'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { Day, Id, idParams, line, Moment, page, PageQuery, Sentence, text } from '../schemas.ts'
 import { vocabulary, type Words } from '../vocabulary.ts'
@@ -123,13 +124,14 @@ const handlers = {
   expect: { ORG_DEPARTMENT: ['own'], COMMITTEE_ADMIN: ['own'], BRANCH_SECRETARY: ['own'], SECURITY_ADMIN: ['own'] },
 } as const
 
-export const listPrivacyRequests = operation({
+export const listPrivacyRequests = listOperation({
   id: 'privacy.listPrivacyRequests',
   method: 'GET',
   path: '/privacy-requests',
   summary: { zh: '查询本单位受理的个人信息申请', en: 'List the privacy requests that my organisation handles' },
   access: handlers,
   query: PageQuery,
+  sorts: ['applicantName', 'dueOn'],
   /** Open requests come first, by deadline. Only they have the applicant's `phone`. */
   returns: page(
     PrivacyRequest.extend({

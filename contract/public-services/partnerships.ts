@@ -1,6 +1,7 @@
 /** 共建共驻: the lists of needs, resources, projects and agreements, and the public board of wishes (微心愿). */
 import { z } from 'zod'
 import { acting } from '../core/cases.ts'
+import { listOperation } from '../listOperation.ts'
 import { operation } from '../operation.ts'
 import { County, Day, Id, idParams, line, page, PageQuery, Sentence } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -82,7 +83,7 @@ export const listPartnerships = operation({
   ),
 })
 
-export const listResources = operation({
+export const listResources = listOperation({
   id: 'partnerships.listResources',
   method: 'GET',
   path: '/organisations/:organisationId/partnership-resources',
@@ -90,6 +91,7 @@ export const listResources = operation({
   access: acting,
   params: idParams('organisationId'),
   query: Search.extend({ time: line(20).optional() }),
+  sorts: ['name', 'unitName'],
   returns: page(
     z.object({
       id: Id,

@@ -3,7 +3,7 @@ import type { listAnnouncementReceipts } from '#contract/administration/announce
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { canSignInSql } from '#modules/core/staffing'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, invalidCursor, pageBy, type RawBuilder, Scope, sql, validationError } from '#platform'
+import { type Context, listPage, type RawBuilder, Scope, sql, validationError } from '#platform'
 import { hasSignerSql } from './audience.ts'
 import { type Announcement, selectOwn, type Sent } from './rows.ts'
 
@@ -40,20 +40,17 @@ export async function listReceipts(
   query: QueryOf<typeof listAnnouncementReceipts>,
   canSendSms: boolean,
 ): Promise<Page> {
-  const { state, under, cursor = '', limit } = query
+  const { under } = query
   const announcement = await ctx.get(selectOwn(ctx, id))
-  if (!/^([0-9a-z]+\/)*$/.test(cursor)) throw invalidCursor()
   const top = under === undefined ? undefined : await findNode(ctx, under)
   if (under !== undefined && (top === undefined || !ctx.scope.contains(top.path)))
     throw validationError('INVALID', 'query.under', '请选择管理范围内的组织。', 'Choose an organisation in your scope.')
-  const hasState = state === 'UNSIGNED' ? sql`signed_at is null` : sql`state = ${state}`
-  const rows = await ctx.query(sql<Page['items'][number] & { path: string }>`
-    select organisation_id, name, path, state, signed_at, signed_by, reminded_on,
-      coalesce((select short_name from organisations.organisation where id = r.parent_id), '') as parent_name
-    from (${selectReceipts(announcement, canSignInSql(ctx, canSendSms))}) r
-    where path > ${cursor} and ${state === undefined ? sql`true` : hasState}
-      and ${top === undefined ? sql`true` : new Scope(top.path).covers(sql`path`)}
-    order by path limit ${limit + 1}`)
-  const { items, next } = pageBy(rows, limit, ({ path }) => path)
-  return { items: items.map(({ path: _path, ...row }) => row), next }
+  return listPage(ctx, query, {
+    columns: sql<Page['items'][number]>`organisation_id, name, state, signed_at, signed_by, reminded_on,
+      coalesce((select short_name from organisations.organisation where id = r.parent_id), '') as parent_name`,
+    from: sql`(${selectReceipts(announcement, canSignInSql(ctx, canSendSms))}) r`,
+    where: top === undefined ? sql`true` : new Scope(top.path).covers(sql`path`),
+    filters: { state: (state) => (state === 'UNSIGNED' ? sql`signed_at is null` : sql`state = ${state}`) },
+    order: [['path', sql`path`]],
+  })
 }

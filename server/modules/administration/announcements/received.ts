@@ -2,7 +2,7 @@
 import type { getReceivedAnnouncement, listReceivedAnnouncements } from '#contract/administration/announcements'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isOffice, ofMembership } from '#contract/roles'
-import { containsNormalized, type Context, domainError, pageByOffset, type Post, type RawBuilder, sql } from '#platform'
+import { type Context, domainError, listPage, type Post, type RawBuilder, sql } from '#platform'
 import { selectAnnouncement } from './rows.ts'
 
 type Page = ReturnsOf<typeof listReceivedAnnouncements>
@@ -47,15 +47,20 @@ export const postsAt = (ctx: Context, organisationId: string): Post[] =>
   ctx.account.posts.filter(({ node }) => node.id === organisationId.toLowerCase())
 
 /** Lists what the caller received in any post: unsigned first, then newest first. */
-export async function listReceived(ctx: Context, query: QueryOf<typeof listReceivedAnnouncements>): Promise<Page> {
-  const { clause, toPage } = pageByOffset(query)
-  const rows = await ctx.query(sql<ReceivedRow>`
-    select * from (${selectReceived(ctx.account.posts)}) r
-    where ${containsNormalized(sql`title || ' ' || issuer_name`, query.q?.trim() ?? '')}
-      and ${query.unsigned === undefined ? sql`true` : awaitsSignatureSql}
-    order by ${awaitsSignatureSql} desc, received_at desc, id, organisation_id ${clause}`)
-  return toPage(rows)
-}
+export const listReceived = (ctx: Context, query: QueryOf<typeof listReceivedAnnouncements>): Promise<Page> =>
+  listPage(ctx, query, {
+    columns: sql<ReceivedRow>`*`,
+    from: sql`(${selectReceived(ctx.account.posts)}) r`,
+    where: query.unsigned === undefined ? sql`true` : awaitsSignatureSql,
+    search: [sql`title`, sql`issuer_name`],
+    order: sql`${awaitsSignatureSql} desc, received_at desc, id, organisation_id`,
+    sorts: {
+      title: ['text', sql`title`],
+      issuerName: ['text', sql`issuer_name`],
+      sendAt: ['moment', sql`send_at`],
+      dueOn: ['day', sql`due_on`],
+    },
+  })
 
 /** Gets a received announcement. A withdrawn one has no text or files. @throws DomainError NOT_FOUND */
 export async function getReceived(ctx: Context, id: string, organisationId: string): Promise<ReturnsOf<typeof getReceivedAnnouncement>> {

@@ -2,7 +2,7 @@
 import type { listSentAnnouncements } from '#contract/administration/announcements'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { findNodes } from '#modules/directory/organisations'
-import { afterCursor, containsNormalized, type Context, pageOf, sql, timestampKey } from '#platform'
+import { type Context, listPage, newestFirst, sql } from '#platform'
 import { countReceipts } from './receipts.ts'
 import type { Announcement, Sent } from './rows.ts'
 
@@ -32,20 +32,19 @@ export async function getSent(ctx: Context, id: string, canSendSms: boolean): Pr
 }
 
 /** Lists the announcements and forwards of the caller's organisation, newest first. */
-export async function listSent(
-  ctx: Context,
-  { q = '', state, cursor, limit }: QueryOf<typeof listSentAnnouncements>,
-  canSendSms: boolean,
-): Promise<Page> {
-  const rows = await ctx.query(sql<Omit<Page['items'][number], 'totals'> & Pick<Announcement, 'originalId' | 'audience'> & { key: string }>`
-    select ${columns}, ${timestampKey(sql`a.created_at`)} as key from ${withOriginal}
-    where a.organisation_id = ${ctx.post.node.id} and ${containsNormalized(sql`original.title`, q.trim())}
-      and ${state === undefined ? sql`true` : sql`a.state = ${state}`} and ${afterCursor(cursor, { at: sql`a.created_at`, id: sql`a.id` })}
-    order by a.created_at desc, a.id desc limit ${limit + 1}`)
-  const { items, next } = pageOf(rows, limit)
-  const counted = items.map(async ({ originalId, audience, ...row }) => ({
+export async function listSent(ctx: Context, query: QueryOf<typeof listSentAnnouncements>, canSendSms: boolean): Promise<Page> {
+  const page = await listPage(ctx, query, {
+    columns: sql<Omit<Page['items'][number], 'totals'> & Pick<Announcement, 'originalId' | 'audience'>>`${columns}`,
+    from: withOriginal,
+    where: sql`a.organisation_id = ${ctx.post.node.id}`,
+    filters: { state: sql`a.state` },
+    search: [sql`original.title`],
+    order: newestFirst(sql`a.created_at`, sql`a.id`),
+    sorts: { title: ['text', sql`original.title`], sendAt: ['moment', sql`a.send_at`], dueOn: ['day', sql`original.due_on`] },
+  })
+  const counted = page.items.map(async ({ originalId, audience, ...row }) => ({
     ...row,
     totals: row.reached > maxCountedInList ? null : await countReceipts(ctx, { id: row.id, originalId, audience }, canSendSms),
   }))
-  return { items: await Promise.all(counted), next }
+  return { ...page, items: await Promise.all(counted) }
 }

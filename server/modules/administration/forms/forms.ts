@@ -6,19 +6,19 @@ import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency } from '#contract/roles'
 import { audiencePathOf } from '#modules/directory/agencies'
 import {
-  containsNormalized,
+  assertUnchanged,
   type Context,
   domainError,
   DomainError,
   insert,
+  listPage,
   type Node,
-  pageByOffset,
   type Post,
-  type RawBuilder,
+  type RowSource,
+  selectFrom,
   type Services,
   sql,
   validationError,
-  assertUnchanged,
   versionOf,
 } from '#platform'
 import { checkDesign } from '#procedures'
@@ -36,25 +36,22 @@ const formState = sql`case when ${isFormOpen} then 'OPEN'
   when exists (select from forms.version v join cases.case k on k.id = v.request_id where v.form_id = f.id and k.state = 'TO_AGREE') then 'IN_REVIEW'
   when f.live_version is null then 'DRAFT' else 'CLOSED' end`
 
-const selectRows = (condition: RawBuilder<unknown>): RawBuilder<FormList['items'][number]> => sql`
-  select f.id, f.design ->> 'title' as title, f.design ->> 'audience' as audience, (f.design -> 'anonymous')::boolean as anonymous, ${formState} as state,
-    f.live_version, f.closes_on, f.updated_at, (select count(*)::int from forms.reply r where r.form_id = f.id and ${isCounted}) as replies
-  from forms.form f where ${condition}`
+const formRows: RowSource<FormList['items'][number]> = {
+  columns: sql`f.id, f.design ->> 'title' as title, f.design ->> 'audience' as audience, (f.design -> 'anonymous')::boolean as anonymous, ${formState} as state,
+    f.live_version, f.closes_on, f.updated_at, (select count(*)::int from forms.reply r where r.form_id = f.id and ${isCounted}) as replies`,
+  from: sql`forms.form f`,
+}
 
 /** Lists an office's forms, most recently changed first. */
-export async function listForms(
-  ctx: Context,
-  node: Node,
-  { q = '', state, ...paging }: QueryOf<typeof contract.listForms>,
-): Promise<FormList> {
-  const { clause, toPage } = pageByOffset(paging)
-  return toPage(
-    await ctx.query(
-      selectRows(sql`f.node_id = ${node.id} and ${containsNormalized(sql`f.design ->> 'title'`, q.trim())}
-        and ${state === undefined ? sql`true` : sql`${formState} = ${state}`} order by f.updated_at desc, f.id ${clause}`),
-    ),
-  )
-}
+export const listForms = (ctx: Context, node: Node, query: QueryOf<typeof contract.listForms>): Promise<FormList> =>
+  listPage(ctx, query, {
+    ...formRows,
+    where: sql`f.node_id = ${node.id}`,
+    filters: { state: formState },
+    search: [sql`f.design ->> 'title'`],
+    order: sql`f.updated_at desc, f.id`,
+    sorts: { title: ['text', sql`f.design ->> 'title'`], closesOn: ['day', sql`f.closes_on`], updatedAt: ['moment', sql`f.updated_at`] },
+  })
 
 /** @throws DomainError NOT_FOUND */
 export const getOwnForm = (ctx: Context, node: Node, id: string): Promise<FormWithVersions> =>
@@ -74,7 +71,7 @@ export async function getForm(ctx: Context, node: Node, id: string): Promise<Off
   const form = await getOwnForm(ctx, node, id)
   const latest = form.versions.findLast((version) => version.releasedAt !== null || hasOpenRequest(version))
   return {
-    ...(await ctx.get(selectRows(sql`f.id = ${id}`))),
+    ...(await ctx.get(selectFrom(formRows, sql`f.id = ${id}`))),
     design: form.design,
     revision: form.revision,
     statusVersion: versionOf(statusOf(form)),

@@ -10,13 +10,13 @@ import {
   type Context,
   domainError,
   DomainError,
+  holdFiles,
   insert,
+  listPage,
   type Node,
-  pageByOffset,
   type Services,
   sql,
   validationError,
-  holdFiles,
 } from '#platform'
 import { dayOf } from '#rules'
 import { getApproval, isApprover, openApproval, recordDecision } from './approvals.ts'
@@ -35,6 +35,7 @@ import {
   openAnswers,
   openDecision,
   sealAnswers,
+  replyRows,
   selectReplies,
   type StoredReply,
   type StoredVersion,
@@ -259,17 +260,17 @@ export async function listMyReplies(
   keys: Keys,
   query: QueryOf<typeof contract.listMyReplies>,
 ): Promise<ReturnsOf<typeof contract.listMyReplies>> {
-  const { clause, toPage } = pageByOffset(query)
-  const replies = await ctx.query(
-    selectReplies(sql`r.sender_id = any(${[...(await listOwnSenders(ctx)).keys()]}::uuid[]) order by r.submitted_at desc, r.id ${clause}`),
-  )
+  const { items: replies, next } = await listPage(ctx, query, {
+    ...replyRows,
+    where: sql`r.sender_id = any(${[...(await listOwnSenders(ctx)).keys()]}::uuid[])`,
+    order: sql`r.submitted_at desc, r.id`,
+  })
   const versions = await ctx.query(sql<Pick<StoredVersion, 'formId' | 'version' | 'design'>>`
     select form_id, version, design from forms.version
     where (form_id, version) in (select form_id, version from forms.reply where id = any(${replies.map(({ id }) => id)}::uuid[]))`)
-  return toPage(
-    replies.map((reply) => {
-      const { design } = versions.find(({ formId, version }) => formId === reply.formId && version === reply.version) ?? {}
-      return { ...toReplyRow(reply), ...(design && { title: describeReply(design, openAnswers(keys, reply)) }) }
-    }),
-  )
+  const items = replies.map((reply) => {
+    const { design } = versions.find(({ formId, version }) => formId === reply.formId && version === reply.version) ?? {}
+    return { ...toReplyRow(reply), ...(design && { title: describeReply(design, openAnswers(keys, reply)) }) }
+  })
+  return { items, next }
 }

@@ -3,7 +3,7 @@ import type * as contract from '#contract/administration/forms'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { canSignInSql } from '#modules/core/staffing'
 import { placeName } from '#modules/directory/agencies'
-import { type Context, domainError, type Node, pageByOffset, type RawBuilder, type Services, sql } from '#platform'
+import { type Context, domainError, listPage, type Node, type RawBuilder, type Services, sql } from '#platform'
 import { expectedUnits } from './collections.ts'
 import { getOwnForm, mayReadReplies } from './forms.ts'
 import { findCurrentPeriod, listPeriods } from './periods.ts'
@@ -13,7 +13,7 @@ import {
   isCounted,
   type Keys,
   openAnswers,
-  selectReplies,
+  replyRows,
   type StoredReply,
   toReplyRow,
 } from './storage.ts'
@@ -84,23 +84,24 @@ export async function listReplies(
   ctx: Context,
   keys: Keys,
   { condition, withheld, fieldsByVersion }: Results,
-  { q = '', state, ...paging }: QueryOf<typeof contract.listReplies>,
+  query: QueryOf<typeof contract.listReplies>,
 ): Promise<ReturnsOf<typeof contract.listReplies>> {
-  const { clause, toPage } = pageByOffset(paging)
-  if (withheld) return toPage([])
-  const matches =
-    q === '' ? sql`true` : sql`strpos(lower(concat(a.name, ' ', ${placeName(sql`r.sender_node_id`)})), lower(${q.trim()})) > 0`
-  const hasState = state === undefined ? sql`true` : sql`r.state = ${state}`
-  const replies = await ctx.query(
-    selectReplies(sql`${condition} and ${matches} and ${hasState} order by r.submitted_at desc, r.id ${clause}`),
-  )
-  return toPage(
-    replies.map((reply) => ({
-      ...toReplyRow(reply),
-      answers: openAnswers(keys, reply),
-      earlierMeaningKeys: listEarlierMeaningKeys(fieldsByVersion.get(reply.version) ?? []),
-    })),
-  )
+  const page = await listPage(ctx, query, {
+    ...replyRows,
+    where: withheld ? sql`false` : condition,
+    filters: {
+      state: sql`r.state`,
+      q: (q) =>
+        q === '' ? sql`true` : sql`strpos(lower(concat(a.name, ' ', ${placeName(sql`r.sender_node_id`)})), lower(${q.trim()})) > 0`,
+    },
+    order: sql`r.submitted_at desc, r.id`,
+  })
+  const items = page.items.map((reply) => ({
+    ...toReplyRow(reply),
+    answers: openAnswers(keys, reply),
+    earlierMeaningKeys: listEarlierMeaningKeys(fieldsByVersion.get(reply.version) ?? []),
+  }))
+  return { ...page, items }
 }
 
 async function addUp(ctx: Context, keys: Keys, { fields, fieldsByVersion, condition }: Results): Promise<FieldTotal[]> {
@@ -144,15 +145,17 @@ export async function listMissingUnits(
   ctx: Context,
   { outgoing }: Services,
   { form, units }: Results,
-  { q = '', ...paging }: QueryOf<typeof contract.listMissingUnits>,
+  query: QueryOf<typeof contract.listMissingUnits>,
 ): Promise<MissingUnits> {
-  const { clause, toPage } = pageByOffset(paging)
-  if (units === undefined) return toPage([])
+  if (units === undefined) return { items: [], next: null }
   const canSignIn = canSignInSql(ctx, await outgoing.canSend(ctx))
-  return toPage(
-    await ctx.query(sql<MissingUnits['items'][number]>`
-      select u.id, u.name, exists (${selectUnitOfficers()}) as has_account, exists (${selectUnitOfficers(canSignIn)}) as can_sign_in,
-        (select reminded_on from forms.reminder where form_id = ${form.id} and unit_id = u.id)
-      from (${units}) u where u.is_missing and strpos(u.name, ${q.trim()}) > 0 order by u.area_code, u.path ${clause}`),
-  )
+  return listPage(ctx, query, {
+    columns: sql<MissingUnits['items'][number]>`
+      u.id, u.name, exists (${selectUnitOfficers()}) as has_account, exists (${selectUnitOfficers(canSignIn)}) as can_sign_in,
+      (select reminded_on from forms.reminder where form_id = ${form.id} and unit_id = u.id)`,
+    from: sql`(${units}) u`,
+    where: sql`u.is_missing`,
+    filters: { q: (q) => sql`strpos(u.name, ${q.trim()}) > 0` },
+    order: sql`u.area_code, u.path`,
+  })
 }

@@ -5,7 +5,7 @@ import type { getReply, listMyReplies, replyStates } from '#contract/administrat
 import { cut } from '#contract/characters'
 import type { ReturnsOf } from '#contract/operation'
 import { placeName } from '#modules/directory/agencies'
-import { type Context, type RawBuilder, type Services, sql, type TableRow } from '#platform'
+import { type Context, type RawBuilder, type RowSource, selectFrom, type Services, sql, type TableRow } from '#platform'
 import type { Answers, FormDesign } from '#procedures'
 
 export type Keys = Pick<Services, 'secrets'>
@@ -49,11 +49,13 @@ export async function loadForm(ctx: Context, condition: RawBuilder<unknown>): Pr
 export const releasedDesigns = ({ versions }: FormWithVersions): FormDesign[] =>
   versions.flatMap(({ releasedAt, design }) => (releasedAt === null ? [] : [design]))
 
+export const replyRows: RowSource<StoredReply> = {
+  columns: sql`r.*, v.design ->> 'title' as title, a.name as sender_name, ${placeName(sql`r.sender_node_id`)} as organisation_name`,
+  from: sql`forms.reply r join forms.version v on v.form_id = r.form_id and v.version = r.version left join platform.account a on a.id = r.account_id`,
+}
+
 /** @param condition SQL condition on reply `r` and its account `a`, optionally followed by order and limit */
-export const selectReplies = (condition: RawBuilder<unknown>): RawBuilder<StoredReply> => sql`
-  select r.*, v.design ->> 'title' as title, a.name as sender_name, ${placeName(sql`r.sender_node_id`)} as organisation_name
-  from forms.reply r join forms.version v on v.form_id = r.form_id and v.version = r.version left join platform.account a on a.id = r.account_id
-  where ${condition}`
+export const selectReplies = (condition: RawBuilder<unknown>): RawBuilder<StoredReply> => selectFrom(replyRows, condition)
 
 /** Finds the sender's latest reply in a period, unless it was rejected or withdrawn. */
 export async function findActiveReplyId(

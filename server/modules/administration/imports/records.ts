@@ -16,19 +16,7 @@ import type { QueryOf } from '#contract/operation'
 import { holds, reaches } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import {
-  afterCursor,
-  containsNormalized,
-  type Context,
-  domainError,
-  DomainError,
-  type Node,
-  pageOf,
-  relation,
-  type Services,
-  sql,
-  timestampKey,
-} from '#platform'
+import { type Context, domainError, DomainError, listPage, newestFirst, type Node, relation, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { type ChunkPhase, type Counts, listChunks, openJson, sumCounts } from './chunks.ts'
 import { definitions } from './kinds/index.ts'
@@ -208,13 +196,15 @@ export async function toDetail(ctx: Context, { hierarchy }: Services, record: Im
   return { ...toSummary(record, await hierarchy.find(ctx, record.nodeId)), fields }
 }
 
-export async function listOwnImports(ctx: Context, { hierarchy }: Services, { kind, q = '', cursor, limit }: QueryOf<typeof listImports>) {
-  const rows = await ctx.query(sql<ImportRecord & { key: string }>`
-    select *, ${timestampKey(sql`uploaded_at`)} as key from imports.import
-    where ${importsOfCaller(ctx)} and kind = coalesce(${kind ?? null}, kind) and ${containsNormalized(sql`file_name`, q.trim())}
-      and ${afterCursor(cursor, { at: sql`uploaded_at`, id: sql`id` })}
-    order by uploaded_at desc, id desc limit ${limit + 1}`)
-  const { items, next } = pageOf(rows, limit)
+export async function listOwnImports(ctx: Context, { hierarchy }: Services, query: QueryOf<typeof listImports>) {
+  const { items, next } = await listPage(ctx, query, {
+    columns: sql<ImportRecord>`*`,
+    from: sql`imports.import`,
+    where: importsOfCaller(ctx),
+    filters: { kind: sql`kind` },
+    search: [sql`file_name`],
+    order: newestFirst(sql`uploaded_at`, sql`id`),
+  })
   const nodes = await hierarchy.findAll(ctx, new Set(items.map(({ nodeId }) => nodeId)))
   return { items: items.map((record) => toSummary(record, nodes.get(record.nodeId))), next }
 }

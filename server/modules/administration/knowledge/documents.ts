@@ -11,20 +11,18 @@ import { isAgency } from '#contract/roles'
 import { placeName } from '#modules/directory/agencies'
 import {
   advisoryLock,
-  afterCursor,
   checkIdempotency,
-  containsNormalized,
   type Context,
   DomainError,
   domainError,
   hashOf,
   insert,
+  listPage,
+  newestFirst,
   type Node,
-  pageOf,
   type RawBuilder,
   save,
   sql,
-  timestampKey,
   update,
   validationError,
 } from '#platform'
@@ -112,16 +110,16 @@ export async function getDocument(ctx: Context, id: string): Promise<KnowledgeDo
 }
 
 /** Lists the documents that the caller may read or edit, newest first. */
-export async function listDocuments(
+export const listDocuments = async (
   ctx: Context,
-  { q, kind, state, county, cursor, limit }: QueryOf<typeof listKnowledgeDocuments>,
-): Promise<ReturnsOf<typeof listKnowledgeDocuments>> {
-  const rows = await ctx.query(sql<KnowledgeRow & { key: string }>`
-    select ${columns(ctx)}, ${timestampKey(sql`d.created_at`)} as key from knowledge.document d
-    where (${await loadReadCondition(ctx, county)} or ${canEditSql(ctx)})
-      and ${q === undefined ? sql`true` : containsNormalized(sql`d.title || d.document_no`, q)}
-      and ${kind === undefined ? sql`true` : sql`d.kind = ${kind}`} and ${state === undefined ? sql`true` : sql`${stateSql} = ${state}`}
-      and ${afterCursor(cursor, { at: sql`d.created_at`, id: sql`d.id` })}
-    order by d.created_at desc, d.id desc limit ${limit + 1}`)
-  return pageOf(rows, limit)
-}
+  query: QueryOf<typeof listKnowledgeDocuments>,
+): Promise<ReturnsOf<typeof listKnowledgeDocuments>> =>
+  listPage(ctx, query, {
+    columns: sql<KnowledgeRow>`${columns(ctx)}`,
+    from: sql`knowledge.document d`,
+    where: sql`${await loadReadCondition(ctx, query.county)} or ${canEditSql(ctx)}`,
+    filters: { kind: sql`d.kind`, state: stateSql },
+    search: [sql`d.title`, sql`d.document_no`],
+    order: newestFirst(sql`d.created_at`, sql`d.id`),
+    sorts: { title: ['text', sql`d.title`], documentNo: ['text', sql`d.document_no`], effectiveFrom: ['day', sql`d.effective_from`] },
+  })

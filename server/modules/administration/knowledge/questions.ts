@@ -6,23 +6,25 @@ import { holds } from '#contract/roles'
 import { findPlaces, placeName, successorOf } from '#modules/directory/agencies'
 import { findMergerSuccessor } from '#modules/directory/organisations'
 import {
+  addJob,
   checkIdempotency,
   type Context,
   type DomainError,
   domainError,
   insert,
+  isUsablePostSql,
+  listPage,
   type Node,
+  nodeReference,
   notifyAll,
-  pageByOffset,
   type RawBuilder,
+  type Reference,
+  type RowSource,
+  selectFrom,
   sql,
   type TableRow,
   type Task,
   validationError,
-  addJob,
-  nodeReference,
-  type Reference,
-  isUsablePostSql,
 } from '#platform'
 import { dayOf } from '#rules'
 import { ownOfficeIds } from './access.ts'
@@ -33,15 +35,15 @@ type StoredQuestion = TableRow<'knowledge.question'>
 
 const maxQuestionsPerDay = 10
 
-const selectQuestions = sql`
-  select q.id, q.text, q.asker_name, q.asker_organisation, q.asked_at, q.reply, q.replied_at, ${placeName(sql`q.organisation_id`)} as office_name
-  from knowledge.question q`
+const questionRows: RowSource<KnowledgeQuestion> = {
+  columns: sql`q.id, q.text, q.asker_name, q.asker_organisation, q.asked_at, q.reply, q.replied_at, ${placeName(sql`q.organisation_id`)} as office_name`,
+  from: sql`knowledge.question q`,
+}
 
 const isReceivedSql = (ctx: Context): RawBuilder<boolean> =>
   sql`q.organisation_id = any(${ownOfficeIds(ctx.post.node)}) and q.account_id <> ${ctx.account.id}`
 
-const getQuestion = (ctx: Context, id: string): Promise<KnowledgeQuestion> =>
-  ctx.get(sql<KnowledgeQuestion>`${selectQuestions} where q.id = ${id}`)
+const getQuestion = (ctx: Context, id: string): Promise<KnowledgeQuestion> => ctx.get(selectFrom(questionRows, sql`q.id = ${id}`))
 
 const lockReceived = (ctx: Context, id: string): Promise<StoredQuestion> =>
   ctx.get(sql<StoredQuestion>`select * from knowledge.question q where id = ${id} and ${isReceivedSql(ctx)} for update`)
@@ -84,18 +86,17 @@ export async function putQuestion(
 }
 
 /** Lists the caller's own questions, newest first, or those to the caller's office, longest waiting first. */
-export async function listQuestions(
+export const listQuestions = (
   ctx: Context,
   box: 'asked' | 'received',
   query: QueryOf<typeof listAskedQuestions>,
-): Promise<ReturnsOf<typeof listAskedQuestions>> {
-  const { clause, toPage } = pageByOffset(query)
-  const [condition, order] =
-    box === 'asked'
-      ? [sql`q.account_id = ${ctx.account.id}`, sql`q.asked_at desc`]
-      : [isReceivedSql(ctx), sql`q.replied_at desc nulls first, q.asked_at`]
-  return toPage(await ctx.query(sql<KnowledgeQuestion>`${selectQuestions} where ${condition} order by ${order}, q.id ${clause}`))
-}
+): Promise<ReturnsOf<typeof listAskedQuestions>> =>
+  listPage(ctx, query, {
+    ...questionRows,
+    where: box === 'asked' ? sql`q.account_id = ${ctx.account.id}` : isReceivedSql(ctx),
+    order: box === 'asked' ? sql`q.asked_at desc, q.id` : sql`q.replied_at desc nulls first, q.asked_at, q.id`,
+    sorts: { askerName: ['text', sql`q.asker_name`], askedAt: ['moment', sql`q.asked_at`] },
+  })
 
 /** The local answer keeps no reference to the question or its asker. */
 async function publishAnswer(

@@ -3,16 +3,16 @@ import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { type searchSmsLog, type SmsLogEntry, smsProviders } from '#contract/administration/sms'
 import {
-  afterCursor,
   type Context,
   insert,
   type Job,
-  timestampKey,
-  pageOf,
-  type RawBuilder,
-  type Secrets,
+  listPage,
+  type ListPage,
   type LocalizedText,
+  newestFirst,
+  type RawBuilder,
   retentionDays,
+  type Secrets,
   sql,
 } from '#platform'
 import { maskPhone } from '#rules'
@@ -20,6 +20,7 @@ import { providers } from './providers/index.ts'
 import type { Result } from './providers/provider.ts'
 import { explain, outcomeOf, type Reason } from './reasons.ts'
 
+type LogFilter = BodyOf<typeof searchSmsLog>
 type Entry = z.output<typeof SmsLogEntry>
 
 const deletedAtOnce = 5000
@@ -72,39 +73,39 @@ async function listEntries(
   ctx: Context,
   secrets: Secrets,
   where: RawBuilder<unknown>,
-  limit: number,
-): Promise<(Entry & { key: string })[]> {
-  const rows = await ctx.query(sql<
-    Omit<Entry, 'phoneMasked' | 'explanation'> & { key: string; reason: Reason; phoneSealed: Buffer | null }
-  >`
-    select id, at, ${timestampKey(sql`at`)} as key, phone_sealed, template, provider, outcome, reason, provider_code, provider_id, tries, delivery
-    from sms.message where ${where} order by at desc, id desc limit ${limit}`)
-  return rows.map(({ phoneSealed, reason, ...row }) => ({
+  query: QueryOf<typeof searchSmsLog> & LogFilter,
+): Promise<ListPage<Entry>> {
+  const page = await listPage(ctx, query, {
+    columns: sql<Omit<Entry, 'phoneMasked' | 'explanation'> & { reason: Reason; phoneSealed: Buffer | null }>`
+      id, at, phone_sealed, template, provider, outcome, reason, provider_code, provider_id, tries, delivery`,
+    from: sql`sms.message`,
+    where,
+    filters: {
+      phone: (phone) => sql`phone_hash = any(${secrets.lookups('sms phone', phone)}::bytea[])`,
+      outcome: sql`outcome`,
+      provider: sql`provider`,
+      template: sql`template`,
+    },
+    order: newestFirst(sql`at`, sql`id`),
+  })
+  const items = page.items.map(({ phoneSealed, reason, ...row }) => ({
     ...row,
     phoneMasked: phoneSealed === null ? '' : maskPhone(secrets.open(phoneSealed)),
     explanation: explain(reason),
   }))
+  return { ...page, items }
 }
 
 /** Finds the newest entry that meets the condition. */
 export const findEntry = async (ctx: Context, secrets: Secrets, where: RawBuilder<unknown>): Promise<Entry | undefined> =>
-  pageOf(await listEntries(ctx, secrets, where, 1), 1).items[0]
+  (await listEntries(ctx, secrets, where, { limit: 1 })).items[0]
 
-export async function searchLog(
+export const searchLog = (
   ctx: Context,
   secrets: Secrets,
-  { phone, outcome, template, provider }: BodyOf<typeof searchSmsLog>,
-  { cursor, limit }: QueryOf<typeof searchSmsLog>,
-) {
-  const conditions = [
-    afterCursor(cursor, { at: sql`at`, id: sql`id` }),
-    ...(phone === undefined ? [] : [sql`phone_hash = any(${secrets.lookups('sms phone', phone)}::bytea[])`]),
-    ...(outcome === undefined ? [] : [sql`outcome = ${outcome}`]),
-    ...(provider === undefined ? [] : [sql`provider = ${provider}`]),
-    ...(template === undefined ? [] : [sql`template = ${template}`]),
-  ]
-  return pageOf(await listEntries(ctx, secrets, sql.join(conditions, sql` and `), limit + 1), limit)
-}
+  filter: LogFilter,
+  query: QueryOf<typeof searchSmsLog>,
+): Promise<ListPage<Entry>> => listEntries(ctx, secrets, sql`true`, { ...filter, ...query })
 
 const isSms = sql`provider = any(${[...smsProviders]}::text[])`
 const sinceLastChange = sql`${isSms} and at >= coalesce((select changed_at from sms.setting), '-infinity')`

@@ -6,21 +6,20 @@ import { findJurisdiction, withinArea } from '#modules/command/jurisdictions'
 import { placeName } from '#modules/directory/agencies'
 import {
   advisoryLock,
-  afterCursor,
-  containsNormalized,
   type Context,
   domainError,
   DomainError,
   insert,
+  listPage,
   type LocalizedText,
+  newestFirst,
   notifyAll,
-  pageOf,
   rateLimit,
-  type RawBuilder,
+  type RowSource,
+  selectFrom,
   type Services,
   sql,
   type TableRow,
-  timestampKey,
   update,
   validationError,
 } from '#platform'
@@ -36,21 +35,25 @@ const maxDays = 366
 /** Per sender and hour. Each sends text messages. */
 const maxPerHour = 200
 
-const selectInstructions = (ctx: Context, condition: RawBuilder<unknown>, limit: number) =>
-  ctx.query(sql<contract.Instruction & { key: string }>`
-    select id, target_kind, target_id, subject, ${placeName(sql`n.unit_id`)} as unit_name, sender, text, sent_at, due_at, state, reply, replied_by, replied_at,
-      state = 'OPEN' and unit_id = ${ctx.post.node.id} as may_reply, state = 'OPEN' and sender_unit_id = ${ctx.post.node.id} as may_withdraw, ${timestampKey(sql`sent_at`)} as key
-    from incidents.instruction n where ${condition} order by sent_at desc, id desc limit ${limit}`)
+const instructionRows = (ctx: Context): RowSource<contract.Instruction> => ({
+  columns: sql`id, target_kind, target_id, subject, ${placeName(sql`n.unit_id`)} as unit_name, sender, text, sent_at, due_at, state, reply, replied_by, replied_at,
+    state = 'OPEN' and unit_id = ${ctx.post.node.id} as may_reply, state = 'OPEN' and sender_unit_id = ${ctx.post.node.id} as may_withdraw`,
+  from: sql`incidents.instruction n`,
+})
 
-export async function listInstructions(
+export function listInstructions(
   ctx: Context,
-  { box, state, q, cursor, limit }: QueryOf<typeof contract.listInstructions>,
+  query: QueryOf<typeof contract.listInstructions>,
 ): Promise<ReturnsOf<typeof contract.listInstructions>> {
   const { id } = ctx.post.node
-  const condition = sql`(${box !== 'SENT'} and unit_id = ${id} or ${box !== 'RECEIVED'} and sender_unit_id = ${id})
-    and state = coalesce(${state ?? null}, state) and ${containsNormalized(sql`concat_ws(' ', subject, text, sender, ${placeName(sql`n.unit_id`)})`, q ?? '')}
-    and ${afterCursor(cursor, { at: sql`sent_at`, id: sql`id` })}`
-  return pageOf(await selectInstructions(ctx, condition, limit + 1), limit)
+  return listPage(ctx, query, {
+    ...instructionRows(ctx),
+    where: sql`${query.box !== 'SENT'} and unit_id = ${id} or ${query.box !== 'RECEIVED'} and sender_unit_id = ${id}`,
+    filters: { state: sql`state` },
+    search: [sql`subject`, sql`text`, sql`sender`, placeName(sql`n.unit_id`)],
+    order: newestFirst(sql`sent_at`, sql`id`),
+    sorts: { unitName: ['text', placeName(sql`n.unit_id`)], dueAt: ['moment', sql`due_at`], sender: ['text', sql`sender`] },
+  })
 }
 
 /** @throws DomainError NOT_FOUND */
@@ -65,9 +68,14 @@ export async function describeTarget(ctx: Context, target: ActionTarget): Promis
   const [units, incidents, instructions] = await Promise.all([
     describeUnits(ctx, unitIds),
     selectIncidents(ctx, sql`i.closed_at is null and ${isRelated} order by ${severityRank}, i.received_at desc limit 20`),
-    selectInstructions(ctx, sql`(target_id = any(${withDuplicates(id)}) or unit_id = ${id})`, 20),
+    ctx.query(
+      selectFrom(
+        instructionRows(ctx),
+        sql`(target_id = any(${withDuplicates(id)}) or unit_id = ${id}) order by sent_at desc, id desc limit 20`,
+      ),
+    ),
   ])
-  return { ...resolved, units, incidents, instructions: pageOf(instructions, 20).items }
+  return { ...resolved, units, incidents, instructions }
 }
 
 /** An instruction about an incident is part of its timeline. */

@@ -4,17 +4,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { findJurisdiction, withinArea } from '#modules/command/jurisdictions'
 import { buildAreaFilter } from '#modules/directory/areas'
 import { placeName } from '#modules/directory/agencies'
-import {
-  afterCursor,
-  containsNormalized,
-  type Context,
-  invalidCursor,
-  pageBy,
-  type RawBuilder,
-  type Secrets,
-  sql,
-  timestampKey,
-} from '#platform'
+import { containsNormalized, type Context, listPage, newestFirst, type RawBuilder, type Secrets, sql } from '#platform'
 import { dayOf } from '#rules'
 import { listAssignments } from './assignment.ts'
 import { areaName, getVisibleIncident, incidentAreaName, severityRank, type StoredIncident } from './incident.ts'
@@ -38,20 +28,9 @@ export const needsReview = sql<boolean>`(i.state = 'CLOSED' and i.level <> 'ROUT
 /** @throws DomainError INVALID for a malformed cursor */
 export async function listIncidents(
   ctx: Context,
-  {
-    view,
-    figure,
-    month = dayOf(ctx.now).slice(0, 7),
-    fromMonth,
-    q,
-    level,
-    source,
-    areaCode,
-    reportId,
-    cursor,
-    limit,
-  }: QueryOf<typeof contract.listIncidents>,
+  query: QueryOf<typeof contract.listIncidents>,
 ): Promise<ReturnsOf<typeof contract.listIncidents>> {
+  const { view, figure, month = dayOf(ctx.now).slice(0, 7), fromMonth = month } = query
   const jurisdiction = await findJurisdiction(ctx)
   const views = {
     OPEN: sql`i.closed_at is null`,
@@ -61,30 +40,24 @@ export async function listIncidents(
     ALL: sql`true`,
   }
   const isByLevel = view === 'OPEN' || view === 'OVERDUE' || figure === 'open' || figure === 'overdue'
-  const rank = isByLevel ? severityRank : sql<number>`0`
-  if (cursor !== undefined && !/^\d~/.test(cursor)) throw invalidCursor()
-  const lastRank = Number(cursor?.[0] ?? 0)
-  const isLater = afterCursor(cursor?.slice(2), { at: sql`i.received_at`, id: sql`i.id` })
-  const conditions = [
-    sql`(i.unit_ids @> array[${ctx.post.node.id}::uuid] or ${jurisdiction === undefined ? sql`false` : withinArea(sql`i.area_code`, jurisdiction.code)})`,
-    views[view],
-    sql`(${rank} > ${lastRank} or (${rank} = ${lastRank} and ${isLater}))`,
-    reportId && sql`i.dedup_key = ${`REPORT ${reportId.toLowerCase()}`}`,
-    figure && figureConditions(ctx, { from: fromMonth ?? month, until: month })[figure],
-    level && sql`i.level = ${level}`,
-    source && sql`i.source = ${source}`,
-    areaCode && (await buildAreaFilter(ctx, sql`i.area_code`, areaCode, { isFigure: figure !== undefined })),
-    // A province has too many closed incidents to normalize their texts.
-    q &&
-      sql`(position(lower(${q}) in lower(concat_ws(' ', i.number, d.title, d.address, d.description, ${incidentAreaName}))) > 0
-      or i.closed_at is null and ${containsNormalized(sql`concat_ws(' ', d.title, d.address, d.description)`, q)}
-      or exists (select from incidents.entry e where ${isSituationReport} and position(lower(${q}) in lower(e.text)) > 0))`,
-  ].filter((condition) => typeof condition === 'object')
-  const rows = await ctx.query(sql<contract.Incident & { key: string }>`
-    select ${columns}, ${rank} || '~' || ${timestampKey(sql`i.received_at`)} as key from ${tables} where ${sql.join(conditions, sql` and `)}
-    order by ${isByLevel ? sql`${rank},` : sql``} i.received_at desc, i.id desc limit ${limit + 1}`)
-  const { items, next } = pageBy(rows, limit, ({ key, id }) => `${key}~${id}`)
-  return { items: items.map(({ key: _key, ...item }) => item), next }
+  const isInJurisdiction = jurisdiction === undefined ? sql`false` : withinArea(sql`i.area_code`, jurisdiction.code)
+  return listPage(ctx, query, {
+    columns: sql<contract.Incident>`${columns}`,
+    from: tables,
+    where: sql`(i.unit_ids @> array[${ctx.post.node.id}::uuid] or ${isInJurisdiction}) and ${views[view]}`,
+    filters: {
+      reportId: (id) => sql`i.dedup_key = ${`REPORT ${id.toLowerCase()}`}`,
+      figure: (name) => figureConditions(ctx, { from: fromMonth, until: month })[name],
+      level: sql`i.level`,
+      source: sql`i.source`,
+      areaCode: (code) => buildAreaFilter(ctx, sql`i.area_code`, code, { isFigure: figure !== undefined }),
+      // A province has too many closed incidents to normalize their texts.
+      q: (q) => sql`position(lower(${q}) in lower(concat_ws(' ', i.number, d.title, d.address, d.description, ${incidentAreaName}))) > 0
+        or i.closed_at is null and ${containsNormalized(sql`concat_ws(' ', d.title, d.address, d.description)`, q)}
+        or exists (select from incidents.entry e where ${isSituationReport} and position(lower(${q}) in lower(e.text)) > 0)`,
+    },
+    order: [['integer', isByLevel ? severityRank : sql`0::int`], ...newestFirst(sql`i.received_at`, sql`i.id`)],
+  })
 }
 
 /** Likely duplicates: open, of the same category, within a day, and in the same township or an area that contains the other's. */

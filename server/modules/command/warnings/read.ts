@@ -12,7 +12,7 @@ import { holds } from '#contract/roles'
 import { findJurisdiction, withinArea } from '#modules/command/jurisdictions'
 import { buildAreaFilter } from '#modules/directory/areas'
 import { placeName } from '#modules/directory/agencies'
-import { type Context, invalidCursor, isId, pageBy, type RawBuilder, sql, type TaskSource } from '#platform'
+import { type Context, listPage, newestFirst, type RawBuilder, type RowSource, selectFrom, sql, type TaskSource } from '#platform'
 import { dayOf } from '#rules'
 import { maySeeIndicator } from './rules.ts'
 
@@ -20,17 +20,23 @@ const maxAlarms = 200
 const maxTasks = 20
 const mostSevereFirst = sql`array_position(${[...incidentLevels]}::text[], w.level), w.raised_at desc, w.id`
 
+type StoredWarning = Omit<Warning, 'summary'> & { indicator: WarningIndicator }
+
+const warningRows: RowSource<StoredWarning> = {
+  columns: sql`w.id, w.rule_name, w.indicator, w.level, w.area_code, a.short_name as area_name, w.unit_id, ${placeName(sql`w.unit_id`)} as unit_name,
+    w.threshold, w.value, w.raised_at, w.ended_at, w.end_reason`,
+  from: sql`warnings.warning w join areas.area a on a.code = w.area_code collate "default"`,
+}
+
+function toWarning({ indicator, ...row }: StoredWarning): Warning {
+  const { zh, en } = warningIndicators.words[indicator]
+  const figure = row.value ?? `≥${row.threshold}`
+  return { ...row, summary: { zh: `${zh}：${figure}`, en: `${en}: ${figure}` } }
+}
+
 async function queryWarnings(ctx: Context, condition: RawBuilder<unknown>, order: RawBuilder<unknown>, limit: number): Promise<Warning[]> {
-  const rows = await ctx.query(sql<Omit<Warning, 'summary'> & { indicator: WarningIndicator }>`
-    select w.id, w.rule_name, w.indicator, w.level, w.area_code, a.short_name as area_name, w.unit_id, ${placeName(sql`w.unit_id`)} as unit_name,
-      w.threshold, w.value, w.raised_at, w.ended_at, w.end_reason
-    from warnings.warning w join areas.area a on a.code = w.area_code collate "default"
-    where ${condition} and ${maySeeIndicator(ctx, sql`w.indicator`)} order by ${order} limit ${limit}`)
-  return rows.map(({ indicator, ...row }) => {
-    const { zh, en } = warningIndicators.words[indicator]
-    const figure = row.value ?? `≥${row.threshold}`
-    return { ...row, summary: { zh: `${zh}：${figure}`, en: `${en}: ${figure}` } }
-  })
+  const isVisible = sql`${condition} and ${maySeeIndicator(ctx, sql`w.indicator`)}`
+  return (await ctx.query(selectFrom(warningRows, sql`${isVisible} order by ${order} limit ${limit}`))).map(toWarning)
 }
 
 /** SQL: warning `w` is in the caller's jurisdiction, or their unit owns it. */
@@ -40,21 +46,21 @@ async function concernsCaller(ctx: Context): Promise<RawBuilder<unknown>> {
 }
 
 /** @throws DomainError INVALID for a malformed cursor */
-export async function listWarnings(
-  ctx: Context,
-  { state, q, level, areaCode, cursor, limit }: QueryOf<typeof listOperation>,
-): Promise<ReturnsOf<typeof listOperation>> {
-  if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
-  const conditions = [
-    await concernsCaller(ctx),
-    state === 'ACTIVE' ? sql`w.ended_at is null` : sql`w.ended_at is not null`,
-    level === undefined ? [] : sql`w.level = ${level}`,
-    areaCode === undefined ? [] : await buildAreaFilter(ctx, sql`w.area_code`, areaCode),
-    q === undefined ? [] : sql`position(${q} in concat_ws(' ', w.rule_name, a.short_name, ${placeName(sql`w.unit_id`)})) > 0`,
-    cursor === undefined ? [] : sql`(w.raised_at, w.id) < (select raised_at, id from warnings.warning where id = ${cursor})`,
-  ].flat()
-  const rows = await queryWarnings(ctx, sql.join(conditions, sql` and `), sql`w.raised_at desc, w.id desc`, limit + 1)
-  return pageBy(rows, limit, ({ id }) => id)
+export async function listWarnings(ctx: Context, query: QueryOf<typeof listOperation>): Promise<ReturnsOf<typeof listOperation>> {
+  const page = await listPage(ctx, query, {
+    ...warningRows,
+    where: sql`${await concernsCaller(ctx)} and ${maySeeIndicator(ctx, sql`w.indicator`)}`,
+    filters: {
+      state: (state) => (state === 'ACTIVE' ? sql`w.ended_at is null` : sql`w.ended_at is not null`),
+      level: sql`w.level`,
+      areaCode: (code) => buildAreaFilter(ctx, sql`w.area_code`, code),
+    },
+    search: [sql`w.rule_name`, sql`a.short_name`, placeName(sql`w.unit_id`)],
+    order: newestFirst(sql`w.raised_at`, sql`w.id`),
+    cursorRow: (id) => sql`warnings.warning w where w.id = ${id}`,
+    sorts: { ruleName: ['text', sql`w.rule_name`], areaName: ['text', sql`a.short_name`], raisedAt: ['moment', sql`w.raised_at`] },
+  })
+  return { ...page, items: page.items.map(toWarning) }
 }
 
 /** Lists up to 200 active warnings in an area, most severe first. Those on party data are included only for a party post. */

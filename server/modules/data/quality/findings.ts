@@ -4,7 +4,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { qualityRules } from '#modules/data/analytics'
 import { nameOf } from '#modules/directory/organisations'
-import { type Context, domainError, invalidCursor, isId, type Node, pageBy, Scope, sql, type Task, isUsablePostSql } from '#platform'
+import { type Context, domainError, isUsablePostSql, listPage, type Node, Scope, sql, type Task } from '#platform'
 import { dayOf } from '#rules'
 
 const isBelow = ({ path }: Node) => new Scope(path).covers(sql`f.path`)
@@ -24,17 +24,20 @@ export async function summarize(ctx: Context, node: Node): Promise<ReturnsOf<typ
 export async function listFindings(
   ctx: Context,
   node: Node,
-  { state, rule, q, cursor, limit }: QueryOf<typeof listOperation>,
+  query: QueryOf<typeof listOperation>,
 ): Promise<ReturnsOf<typeof listOperation>> {
-  const [afterPath, afterId] = cursor?.split('~') ?? []
-  if (cursor !== undefined && !(/^[0-9a-z/]+$/.test(afterPath ?? '') && isId(afterId))) throw invalidCursor()
-  const rows = await ctx.query(sql<Omit<QualityFinding, 'href'> & { path: string; recordId: string }>`
-    select f.*, ${nameOf(sql`f.organisation_id`)} as organisation_name from quality.finding f
-    where state = ${state} and ${isBelow(node)} ${rule === undefined ? sql`` : sql`and rule = ${rule}`} ${q === undefined ? sql`` : sql`and strpos(name, ${q}) > 0`}
-      and exists (select from organisations.organisation o where o.id = f.organisation_id)
-      ${cursor === undefined ? sql`` : sql`and (path, id) > (${afterPath}, ${afterId}::uuid)`}
-    order by path, id limit ${limit + 1}`)
-  const { items, next } = pageBy(rows, limit, ({ path, id }) => `${path}~${id}`)
+  const { items, next } = await listPage(ctx, query, {
+    columns: sql<
+      Omit<QualityFinding, 'href'> & { path: string; recordId: string }
+    >`f.*, ${nameOf(sql`f.organisation_id`)} as organisation_name`,
+    from: sql`quality.finding f`,
+    where: sql`${isBelow(node)} and exists (select from organisations.organisation o where o.id = f.organisation_id)`,
+    filters: { state: sql`state`, rule: sql`rule`, q: (q) => sql`strpos(name, ${q}) > 0` },
+    order: [
+      ['path', sql`path`],
+      ['id', sql`id`],
+    ],
+  })
   const linkOf = (key: string, nodeId: string, recordId: string) =>
     qualityRules.find((each) => each.key === key)?.link(nodeId, recordId) ?? ''
   return {

@@ -4,7 +4,7 @@ import type * as contract from '#contract/directory/registers'
 import { findChoiceProblem, parseChoices } from '#contract/core/choiceFilter'
 import { placeName } from '#modules/directory/agencies'
 import { normalizeTypedPinyin } from '#modules/directory/areas'
-import { type Context, DomainError, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor, validationError } from '#platform'
+import { type Context, DomainError, listPage, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
 import { findRegister } from '#procedures/definitions'
 
 export type Entry = ReturnsOf<typeof contract.putEntry>
@@ -25,20 +25,11 @@ export const listPublicEntries = (ctx: Context, register: string, { of, ...query
 export const getPublicEntry = (ctx: Context, register: string, id: string): Promise<Entry> =>
   ctx.get(sql<Entry>`select ${columns} from registers.entry e where e.id = ${id} and ${isActiveIn(register)}`)
 
-async function queryEntries(
-  ctx: Context,
-  condition: RawBuilder<unknown>,
-  register: string,
-  { q, ended, choices: filter, cursor, limit }: QueryOf<typeof contract.listEntries>,
-) {
+async function queryEntries(ctx: Context, condition: RawBuilder<unknown>, register: string, query: QueryOf<typeof contract.listEntries>) {
+  const { q, ended, choices: filter } = query
   const choices = parseChoices(filter)
   const problem = findChoiceProblem(choices, findRegister(register)?.fields ?? {})
   if (problem !== undefined) throw validationError('INVALID', 'query.choices', problem.zh, problem.en)
-  // Sort by tree position, then by end day, which puts shifts in date order.
-  if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
-  const order = (entry: string) =>
-    sql`${sql.ref(`${entry}.path`)}, coalesce(${sql.ref(`${entry}.until_on`)}, 'infinity'), ${sql.ref(`${entry}.name`)}, ${sql.ref(`${entry}.id`)}`
-  const last = sql`(select ${order('l')} from registers.entry l where l.latest and l.id = ${cursor})`
   const terms = normalizeTypedPinyin(q ?? '')
     .toLowerCase()
     .split(/[\s，、]+/)
@@ -52,13 +43,23 @@ async function queryEntries(
     ],
     sql` and `,
   )
-  const [rows, { total }] = await Promise.all([
-    ctx.query(sql<Entry>`
-      select ${columns} from registers.entry e where ${where}
-        and ${cursor === undefined ? sql`true` : sql`(${order('e')}) > ${last}`} order by ${order('e')} limit ${limit + 1}`),
+  const [page, { total }] = await Promise.all([
+    listPage(ctx, query, {
+      columns: sql<Entry>`${columns}`,
+      from: sql`registers.entry e`,
+      where,
+      // The end day puts shifts in date order.
+      order: [
+        ['path', sql`e.path`],
+        ['day', sql`coalesce(e.until_on, 'infinity')`],
+        ['text', sql`e.name`],
+        ['id', sql`e.id`],
+      ],
+      cursorRow: (id) => sql`registers.entry e where e.latest and e.id = ${id}`,
+    }),
     ctx.get(sql<{ total: number }>`select count(*)::int as total from registers.entry e where ${where}`),
   ])
-  return { ...pageBy(rows, limit, ({ id }) => id), total }
+  return { ...page, total }
 }
 
 /**

@@ -8,18 +8,19 @@ import { describeDownloads, getPlayableAsset } from '#modules/media/library'
 import { openReducibleFile } from '#modules/media/news'
 import { countsOf } from '#modules/portal/overview'
 import {
-  afterCursor,
   containsNormalized,
   type Context,
   DomainError,
   type FileOnDisk,
+  listPage,
+  newestFirst,
   type Node,
-  pageOf,
   type RawBuilder,
+  type RowSource,
   type RunInTransaction,
+  selectFrom,
   type Services,
   sql,
-  timestampKey,
 } from '#platform'
 import { dayOf } from '#rules'
 import { assetIdsOf, type HallContent, pictureIdsOf } from './content.ts'
@@ -36,16 +37,18 @@ export interface StoredHall {
   hasDraft: boolean
   contentHash: Buffer
   version: number
-  key: string
 }
 
 type HallPage = ReturnsOf<typeof contract.listHalls>
 type Figure = contract.Hall['figures'][number]['figure']
 
+const hallRows: RowSource<StoredHall> = {
+  columns: sql`h.*, o.short_name as organisation_name, o.county, o.path, h.draft is distinct from h.published as has_draft`,
+  from: sql`exhibition.hall h join organisations.organisation o on o.id = h.organisation_id`,
+}
+
 /** SQL: the halls `h` that meet a condition, with their organisations `o`. */
-export const selectHalls = (condition: RawBuilder<unknown>): RawBuilder<StoredHall> => sql<StoredHall>`
-  select h.*, o.short_name as organisation_name, o.county, o.path, h.draft is distinct from h.published as has_draft, ${timestampKey(sql`h.created_at`)} as key
-  from exhibition.hall h join organisations.organisation o on o.id = h.organisation_id where ${condition}`
+export const selectHalls = (condition: RawBuilder<unknown>): RawBuilder<StoredHall> => selectFrom(hallRows, condition)
 
 const isCurator = ({ caller: { post } }: Context, { path }: StoredHall): boolean =>
   post !== null && holds(post.role, 'handle:content') && path.startsWith(post.node.path)
@@ -72,20 +75,12 @@ function viewOf(ctx: Context, hall: StoredHall, wantsDraft: boolean): contract.H
 
 async function listWhere(
   ctx: Context,
-  condition: RawBuilder<unknown>,
-  { cursor, limit }: QueryOf<typeof contract.listHalls>,
+  where: RawBuilder<unknown>,
+  query: QueryOf<typeof contract.listHalls>,
   wantsDraft: boolean,
 ): Promise<HallPage> {
-  const rows = await ctx.query(
-    selectHalls(
-      sql`${condition} and ${afterCursor(cursor, { at: sql`h.created_at`, id: sql`h.id` })} order by h.created_at desc, h.id desc limit ${limit + 1}`,
-    ),
-  )
-  const views = rows.map((hall) => ({ ...viewOf(ctx, hall, wantsDraft), key: hall.key }))
-  return pageOf(
-    views.map(({ exhibits: _exhibits, ...row }) => row),
-    limit,
-  )
+  const { items, next } = await listPage(ctx, query, { ...hallRows, where, order: newestFirst(sql`h.created_at`, sql`h.id`) })
+  return { items: items.map((hall) => viewOf(ctx, hall, wantsDraft)).map(({ exhibits: _exhibits, ...row }) => row), next }
 }
 
 export function listOpenHalls(ctx: Context, { q = '', ...paging }: QueryOf<typeof contract.listOpenHalls>): Promise<HallPage> {

@@ -5,21 +5,19 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { type CaseDetail, readOfficeCase } from '#modules/core/cases'
 import { isOwnOrKinFile, logCadreListAccess, officeColumns } from '#modules/intranet/cadres'
 import {
-  afterCursor,
   type Call,
   checkIdempotency,
-  containsNormalized,
   type Context,
   domainError,
   DomainError,
   hashOf,
   inLanguage,
   insert,
+  listPage,
+  newestFirst,
   type Node,
-  pageOf,
   type Services,
   sql,
-  timestampKey,
   uuidFromHash,
   validationError,
 } from '#platform'
@@ -117,19 +115,21 @@ export async function putBatch(ctx: Context, services: Services, { node, params,
   ctx.happened('appointments.batch.opened', node, batchId)
 }
 
-export async function listBatches(
+export const listBatches = (
   ctx: Context,
   office: Node,
-  { q = '', cursor, limit }: QueryOf<typeof contract.listBatches>,
-): Promise<ReturnsOf<typeof contract.listBatches>> {
-  const rows = await ctx.query(sql<ReturnsOf<typeof contract.listBatches>['items'][number] & { key: string }>`
-    select ${timestampKey(sql`b.created_at`)} as key, b.id, b.title, b.created_at, b.by_name, i.appointments, i.removals from appointments.batch b, lateral (
+  query: QueryOf<typeof contract.listBatches>,
+): Promise<ReturnsOf<typeof contract.listBatches>> =>
+  listPage(ctx, query, {
+    columns: sql`b.id, b.title, b.created_at, b.by_name, i.appointments, i.removals`,
+    from: sql`appointments.batch b, lateral (
       select count(position_id)::int as appointments, (count(*) - count(position_id))::int as removals
-      from appointments.batch_item where county = b.county and batch_id = b.id) i
-    where b.node_id = ${office.id} and ${containsNormalized(sql`b.title`, q.trim())} and ${afterCursor(cursor, { at: sql`b.created_at`, id: sql`b.id` })}
-    order by b.created_at desc, b.id desc limit ${limit + 1}`)
-  return pageOf(rows, limit)
-}
+      from appointments.batch_item where county = b.county and batch_id = b.id) i`,
+    where: sql`b.node_id = ${office.id}`,
+    search: [sql`b.title`],
+    order: newestFirst(sql`b.created_at`, sql`b.id`),
+    sorts: { title: ['text', sql`b.title`], byName: ['text', sql`b.by_name`], createdAt: ['moment', sql`b.created_at`] },
+  })
 
 export interface BatchCase extends contract.BatchItem {
   cadreId: string

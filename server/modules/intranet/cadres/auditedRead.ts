@@ -8,7 +8,7 @@ import type * as contract from '#contract/intranet/cadres'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { factKinds, opens, type Part, partOf, parts, type Purpose, purposes } from '#contract/intranet/personnel'
 import { maskNumber } from '#modules/administration/imports'
-import { afterCursor, type Context, insert, timestampKey, type Node, pageOf, type Services, sql } from '#platform'
+import { type Context, insert, listPage, newestFirst, type Node, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { officeColumns, type Fact, factColumns, findIdentityNumber, getFile, isOwnFile } from './file.ts'
 import { listFileWarnings } from './warnings.ts'
@@ -111,17 +111,18 @@ export const logCadreListAccess = (
 ): Promise<string> => logAccess(ctx, office, { id, cadreId: null, purpose, parts: sections, paper })
 
 /** Lists the access log, newest first. Access to the caller's own file is left for another head to review. */
-export async function listFileAccessLog(
+export const listFileAccessLog = (
   ctx: Context,
   office: Node,
-  { q, exports, cursor, limit }: QueryOf<typeof contract.listFileLooks>,
-): Promise<ReturnsOf<typeof contract.listFileLooks>> {
-  const rows = await ctx.query(sql<ReturnsOf<typeof contract.listFileLooks>['items'][number] & { key: string }>`
-    select ${timestampKey(sql`l.at`)} as key, l.id, l.at, l.by_name, f.name, l.purpose, l.parts, l.paper, l.mark from cadres.look l
-    left join cadres.file f on f.county = l.county and f.id = l.cadre_id
-    where l.node_id = ${office.id} and not ${isOwnFile(ctx)} and ${afterCursor(cursor, { at: sql`l.at`, id: sql`l.id` })}
-      ${exports === undefined ? sql`` : sql`and l.paper is not null`}
-      ${q ? sql`and (l.mark = upper(${q}) or strpos(l.by_name, ${q}) > 0 or strpos(f.name, ${q}) > 0)` : sql``}
-    order by l.at desc, l.id desc limit ${limit + 1}`)
-  return pageOf(rows, limit)
-}
+  query: QueryOf<typeof contract.listFileLooks>,
+): Promise<ReturnsOf<typeof contract.listFileLooks>> =>
+  listPage(ctx, query, {
+    columns: sql`l.id, l.at, l.by_name, f.name, l.purpose, l.parts, l.paper, l.mark`,
+    from: sql`cadres.look l left join cadres.file f on f.county = l.county and f.id = l.cadre_id`,
+    where: sql`l.node_id = ${office.id} and not ${isOwnFile(ctx)}`,
+    filters: {
+      exports: () => sql`l.paper is not null`,
+      q: (q) => sql`l.mark = upper(${q}) or strpos(l.by_name, ${q}) > 0 or strpos(f.name, ${q}) > 0`,
+    },
+    order: newestFirst(sql`l.at`, sql`l.id`),
+  })

@@ -7,14 +7,13 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import {
   type Call,
-  domainError,
-  afterCursor,
-  type Context,
-  insert,
-  timestampKey,
-  type Node,
-  pageOf,
   checkIdempotency,
+  type Context,
+  domainError,
+  insert,
+  listPage,
+  newestFirst,
+  type Node,
   type Services,
   sql,
   type TaskSource,
@@ -75,18 +74,17 @@ export async function endOpening(ctx: Context, office: Node, id: string): Promis
   ctx.happened('cadres.sealed.closed', office, cadreId)
 }
 
-export async function listOpenings(
+export const listOpenings = (
   ctx: Context,
   office: Node,
-  { cursor, limit }: QueryOf<typeof contract.listOpenings>,
-): Promise<ReturnsOf<typeof contract.listOpenings>> {
-  const rows = await ctx.query(sql<ReturnsOf<typeof contract.listOpenings>['items'][number] & { key: string }>`
-    select ${timestampKey(sql`o.at`)} as key, o.id, o.cadre_id, f.name, o.by_name, o.kind, o.reason, o.at, o.until, o.noted_by
-    from cadres.opening o join cadres.file f on f.county = o.county and f.id = o.cadre_id
-    where o.node_id = ${office.id} and not ${isOwnFile(ctx)} and ${afterCursor(cursor, { at: sql`o.at`, id: sql`o.id` })}
-    order by o.at desc, o.id desc limit ${limit + 1}`)
-  return pageOf(rows, limit)
-}
+  query: QueryOf<typeof contract.listOpenings>,
+): Promise<ReturnsOf<typeof contract.listOpenings>> =>
+  listPage(ctx, query, {
+    columns: sql`o.id, o.cadre_id, f.name, o.by_name, o.kind, o.reason, o.at, o.until, o.noted_by`,
+    from: sql`cadres.opening o join cadres.file f on f.county = o.county and f.id = o.cadre_id`,
+    where: sql`o.node_id = ${office.id} and not ${isOwnFile(ctx)}`,
+    order: newestFirst(sql`o.at`, sql`o.id`),
+  })
 
 /** Tasks for a head to acknowledge other users' emergency openings. */
 export const emergencyOpeningTasks: TaskSource = async (ctx) => {

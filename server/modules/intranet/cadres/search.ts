@@ -7,16 +7,14 @@ import { normalizeTypedPinyin } from '#modules/directory/areas'
 import { getFromRoster } from '#modules/directory/members'
 import {
   advisoryLock,
-  update,
   type Call,
   type Context,
-  isId,
-  pageBy,
+  listPage,
+  type RunInTransaction,
   type Services,
   sql,
-  type RunInTransaction,
+  update,
   validationError,
-  invalidCursor,
 } from '#platform'
 import { dayOf } from '#rules'
 import { grades } from '#rules/grades'
@@ -41,28 +39,31 @@ const gradeLabels = Object.fromEntries(Object.entries(grades).map(([grade, { zh 
  * grade.
  */
 export async function listCadres(ctx: Context, { node, query }: Call<typeof contract.listCadres>): Promise<CadreList> {
-  const { q, unitId, level, cursor, limit, purpose } = query
-  if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
+  const { q, purpose } = query
   const searchText = q.trim().toLowerCase()
   const searchesSchools = searchText !== '' && opens[purpose].parts.includes('EDUCATION')
   await refreshSummaries(ctx, node)
-  const rows = await ctx.query(sql<CadreList['items'][number]>`
-    select f.id, f.name, f.sex, f.member_id, f.version, o.holds, o.level from cadres.file f
+  const page = await listPage(ctx, query, {
+    columns: sql<CadreList['items'][number]>`f.id, f.name, f.sex, f.member_id, f.version, o.holds, o.level`,
+    from: sql`cadres.file f
     left join cadres.summary s on s.county = f.county and s.cadre_id = f.id, lateral (
       select coalesce(array_agg(answers ->> 'title' order by from_day, id) filter (where kind = 'OFFICE'),
           array_remove(array[nullif(concat((select name from cadres.unit u where u.county = f.county and u.id = s.unit_ids[1]),
             ${JSON.stringify(gradeLabels)}::jsonb ->> (array_agg(answers ->> 'grade' order by from_day desc) filter (where kind = 'GRADE'))[1]), '')], null)) as holds,
         (${[...levels]}::text[])[min(array_position(${[...levels]}::text[], answers ->> 'level'))] as level
       from cadres.fact where county = f.county and cadre_id = f.id and kind in ('OFFICE', 'GRADE')
-        and platform.today() between from_day and coalesce(until_day, 'infinity')) o
-    where f.node_id = ${node.id} and not ${isOwnOrKinFile(ctx)}
+        and platform.today() between from_day and coalesce(until_day, 'infinity')) o`,
+    where: sql`f.node_id = ${node.id} and not ${isOwnOrKinFile(ctx)}
       and (strpos(lower(f.name || array_to_string(o.holds, ' ')), ${searchText}) > 0 or strpos(f.spelt, ${normalizeTypedPinyin(searchText.replaceAll(' ', ''))}) > 0
-        ${searchesSchools ? sql`or f.id in (select cadre_id from cadres.fact where node_id = ${node.id} and kind = 'EDUCATION' and strpos(lower(concat(answers ->> 'school', ' ', answers ->> 'degreeSchool')), ${searchText}) > 0)` : sql``})
-      ${unitId === undefined ? sql`` : sql`and ${unitId}::uuid = any(s.unit_ids)`}
-      ${level === undefined ? sql`` : sql`and o.level = ${level}`}
-      ${cursor === undefined ? sql`` : sql`and (f.spelt, f.id) > (select spelt, id from cadres.file where county = ${node.county} and id = ${cursor})`}
-    order by f.spelt, f.id limit ${limit + 1}`)
-  return { ...pageBy(rows, limit, ({ id }) => id), watermark: await logCadreListAccess(ctx, node, purpose, ['CAREER'], null) }
+        ${searchesSchools ? sql`or f.id in (select cadre_id from cadres.fact where node_id = ${node.id} and kind = 'EDUCATION' and strpos(lower(concat(answers ->> 'school', ' ', answers ->> 'degreeSchool')), ${searchText}) > 0)` : sql``})`,
+    filters: { unitId: (id) => sql`${id}::uuid = any(s.unit_ids)`, level: sql`o.level` },
+    order: [
+      ['text', sql`f.spelt`],
+      ['id', sql`f.id`],
+    ],
+    cursorRow: (id) => sql`cadres.file f where f.county = ${node.county} and f.id = ${id}`,
+  })
+  return { ...page, watermark: await logCadreListAccess(ctx, node, purpose, ['CAREER'], null) }
 }
 
 /** Creates a file, prefilled with the member's data from the roster. */

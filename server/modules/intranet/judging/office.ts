@@ -5,19 +5,18 @@ import { holds, innerRoles } from '#contract/roles'
 import { sendToOtherZone } from '#modules/core/exchange'
 import { personNameToPinyin, toPinyin } from '#modules/directory/areas'
 import {
-  domainError,
-  afterCursor,
+  assertUnchanged,
   type Context,
-  listPostHolders,
+  domainError,
   insert,
   isContributorSql,
-  timestampKey,
+  listPage,
+  listPostHolders,
+  newestFirst,
   type Node,
-  pageOf,
   type Services,
   sql,
   validationError,
-  assertUnchanged,
   versionOf,
 } from '#platform'
 import { redactApplicant, findReviewerConflict, findUnredactedName, type LocalizedText } from '#rules'
@@ -42,12 +41,17 @@ import { decryptDeclaration } from './reviewer.ts'
 /** Lists applications by arrival: open ones oldest first, others newest first. Omits those whose applicant has the caller's name. */
 export async function listApplications(ctx: Context, keys: Keys, office: Node, query: QueryOf<typeof contract.listJudged>) {
   const isOpen = query.which === 'open'
-  const rows = await ctx.query(sql<{ id: string; state: State; sealed: Buffer; key: string }>`
-    select id, state, said_sealed as sealed, ${timestampKey(sql`arrived_at`)} as key from judging.application a
-    where ${belongsToOffice('a', office)} and (state = any(${undecidedStates}::text[])) = ${isOpen}
-      and ${afterCursor(query.cursor, { at: sql`arrived_at`, id: sql`id`, rising: isOpen })}
-    order by ${isOpen ? sql`arrived_at, id` : sql`arrived_at desc, id desc`} limit ${query.limit + 1}`)
-  const { items, next } = pageOf(rows, query.limit)
+  const { items, next } = await listPage(ctx, query, {
+    columns: sql<{ id: string; state: State; sealed: Buffer }>`id, state, said_sealed as sealed`,
+    from: sql`judging.application a`,
+    where: sql`${belongsToOffice('a', office)} and (state = any(${undecidedStates}::text[])) = ${isOpen}`,
+    order: isOpen
+      ? [
+          ['moment', sql`arrived_at`],
+          ['id', sql`id`],
+        ]
+      : newestFirst(sql`arrived_at`, sql`id`),
+  })
   const listRows = items.map(({ sealed, ...row }) => toListRow({ ...row, said: decryptApplication(keys, sealed) }))
   ctx.audit({ operation: 'judging.listJudged', county: office.county, subjectId: null, rows: listRows.length })
   return { items: listRows.filter(({ name }) => name !== ctx.account.name), next }

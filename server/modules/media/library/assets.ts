@@ -4,17 +4,15 @@ import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { placeName } from '#modules/directory/agencies'
 import {
   addJob,
-  afterCursor,
   assertUnchanged,
-  containsNormalized,
   type Context,
   deleteFiles,
   domainError,
+  listPage,
+  newestFirst,
   type Node,
-  pageOf,
   Scope,
   sql,
-  timestampKey,
   update,
   validationError,
   versionOf,
@@ -41,16 +39,17 @@ const detailsOf = ({ title, licenceEndsOn }: Pick<Asset, 'title' | 'licenceEndsO
 export async function listAssets(
   ctx: Context,
   node: Node,
-  { q, kind, state, cursor, limit }: QueryOf<typeof contract.listAssets>,
+  query: QueryOf<typeof contract.listAssets>,
   viewer: Viewer,
 ): Promise<ReturnsOf<typeof contract.listAssets>> {
-  const rows = await ctx.query(sql<Stored<AssetRow> & { key: string }>`
-    select ${rowColumns}, ${timestampKey(sql`a.created_at`)} as key from library.asset a
-    where a.organisation_id = ${node.id} and ${q === undefined ? sql`true` : containsNormalized(sql`a.title || ' ' || a.file_name`, q)}
-      and ${kind === undefined ? sql`true` : sql`a.kind = ${kind}`} and ${state === undefined ? sql`true` : sql`a.state = ${state}`}
-      and ${afterCursor(cursor, { at: sql`a.created_at`, id: sql`a.id` })}
-    order by a.created_at desc, a.id desc limit ${limit + 1}`)
-  const { items, next } = pageOf(rows, limit)
+  const { items, next } = await listPage(ctx, query, {
+    columns: sql<Stored<AssetRow>>`${rowColumns}`,
+    from: sql`library.asset a`,
+    where: sql`a.organisation_id = ${node.id}`,
+    filters: { kind: sql`a.kind`, state: sql`a.state` },
+    search: [sql`a.title`, sql`a.file_name`],
+    order: newestFirst(sql`a.created_at`, sql`a.id`),
+  })
   return { items: items.map((row) => serialize(row, viewer)), next, hasFfmpeg: hasFfmpeg() }
 }
 

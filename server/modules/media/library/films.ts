@@ -4,16 +4,15 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { type CaseDetail, type ChoiceProvider, readCaseDetail, type StepHooks } from '#modules/core/cases'
 import { placeName } from '#modules/directory/agencies'
 import {
-  afterCursor,
   containsNormalized,
   type Context,
   type Job,
-  pageOf,
+  listPage,
+  newestFirst,
   put,
   type RawBuilder,
   type Services,
   sql,
-  timestampKey,
   validationError,
 } from '#platform'
 import { getCaseState, isChosen } from '#procedures'
@@ -125,15 +124,16 @@ const serialize = ({ hasPoster, releasedAt, ...film }: StoredFilm, viewer: Viewe
 /** Lists the films released to the caller, newest first. */
 export async function listFilms(
   ctx: Context,
-  { county, kind, q, cursor, limit }: QueryOf<typeof contract.listFilms>,
+  query: QueryOf<typeof contract.listFilms>,
   viewer: Viewer,
 ): Promise<ReturnsOf<typeof contract.listFilms>> {
-  const rows = await ctx.query(sql<StoredFilm & { key: string }>`
-    select ${filmColumns}, ${timestampKey(sql`f.released_at`)} as key from ${films}
-    where ${isReleasedToCaller(ctx)} and ${isAround(county)} and ${matches(q)} and ${kind === undefined ? sql`true` : sql`f.kind = ${kind}`}
-      and ${afterCursor(cursor, { at: sql`f.released_at`, id: sql`f.id` })}
-    order by f.released_at desc, f.id desc limit ${limit + 1}`)
-  const { items, next } = pageOf(rows, limit)
+  const { items, next } = await listPage(ctx, query, {
+    columns: sql<StoredFilm>`${filmColumns}`,
+    from: films,
+    where: sql`${isReleasedToCaller(ctx)} and ${isAround(query.county)}`,
+    filters: { kind: sql`f.kind`, q: matches },
+    order: newestFirst(sql`f.released_at`, sql`f.id`),
+  })
   return { items: items.map((film) => serialize(film, viewer)), next }
 }
 

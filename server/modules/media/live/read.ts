@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Broadcast, listBroadcasts } from '#contract/media/live'
 import type { QueryOf } from '#contract/operation'
-import { afterCursor, containsNormalized, type Context, pageOf, type RawBuilder, sql, timestampKey } from '#platform'
+import { type Context, listPage, type ListPage, newestFirst, type RawBuilder, sql } from '#platform'
 import { broadcastsWithOrganisation, isInsider, isManager, isViewer } from './audience.ts'
 
 export type BroadcastView = z.output<typeof Broadcast>
@@ -30,20 +30,17 @@ export const getView = (ctx: Context, id: string, deviceId: string): Promise<Bro
   )
 
 /** Cancelled and cut-off broadcasts are listed only for their managers. */
-export async function listViews(
-  ctx: Context,
-  { county, q, state, cursor, limit }: QueryOf<typeof listBroadcasts>,
-  deviceId: string,
-): Promise<{ items: BroadcastView[]; next: string | null }> {
+export function listViews(ctx: Context, query: QueryOf<typeof listBroadcasts>, deviceId: string): Promise<ListPage<BroadcastView>> {
+  const { county } = query
   const isLocal =
     county === undefined ? sql`true` : sql`o.county in (${county}, ${`${county.slice(0, 4)}00`}, ${`${county.slice(0, 2)}0000`})`
-  const rows = await ctx.query(sql<BroadcastView & { key: string }>`
-    select ${viewColumns(ctx, deviceId)}, ${timestampKey(sql`b.starts_at`)} as key from ${broadcastsWithOrganisation}
-    where (${isInsider(ctx)} or (b.audience = 'PUBLIC' and ${isLocal}))
-      and (b.state not in ('CANCELLED', 'CUT_OFF') or ${isManager(ctx)})
-      and ${state === undefined ? sql`true` : sql`b.state = ${state}`}
-      and ${q === undefined ? sql`true` : containsNormalized(sql`(b.title || ' ' || b.speaker)`, q)}
-      and ${afterCursor(cursor, { at: sql`b.starts_at`, id: sql`b.id` })}
-    order by b.starts_at desc, b.id desc limit ${limit + 1}`)
-  return pageOf(rows, limit)
+  return listPage(ctx, query, {
+    columns: sql`${viewColumns(ctx, deviceId)}`,
+    from: broadcastsWithOrganisation,
+    where: sql`(${isInsider(ctx)} or (b.audience = 'PUBLIC' and ${isLocal})) and (b.state not in ('CANCELLED', 'CUT_OFF') or ${isManager(ctx)})`,
+    filters: { state: sql`b.state` },
+    search: [sql`b.title`, sql`b.speaker`],
+    order: newestFirst(sql`b.starts_at`, sql`b.id`),
+    sorts: { title: ['text', sql`b.title`], startsAt: ['moment', sql`b.starts_at`], speaker: ['text', sql`b.speaker`] },
+  })
 }

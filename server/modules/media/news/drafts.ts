@@ -9,20 +9,18 @@ import { findStaffingNotice, readCaseUnrestricted } from '#modules/core/cases'
 import { nameOf } from '#modules/directory/organisations'
 import {
   advisoryLock,
-  afterCursor,
-  containsNormalized,
   type Context,
   DomainError,
   domainError,
+  holdFiles,
+  listPage,
+  newestFirst,
   type Node,
-  pageOf,
   save,
   Scope,
   type Services,
   sql,
-  timestampKey,
   validationError,
-  holdFiles,
 } from '#platform'
 import type { Member } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
@@ -74,17 +72,22 @@ export const isArticleWithin = (node: Node, id: string) => sql<boolean>`a.id = $
 export async function listDrafts(
   ctx: Context,
   node: Node,
-  { q, status, channelId, cursor, limit }: QueryOf<typeof contract.listDrafts>,
+  query: QueryOf<typeof contract.listDrafts>,
 ): Promise<ReturnsOf<typeof contract.listDrafts>> {
-  const rows = await ctx.query(sql<Row & { key: string }>`
-    select ${rowColumns}, ${timestampKey(sql`a.updated_at`)} as key from news.article a
-    where a.organisation_id = ${node.id} and ${afterCursor(cursor, { at: sql`a.updated_at`, id: sql`a.id` })}
-      and ${status === undefined ? sql`true` : sql`a.state = any(${statesByStatus[status]}::text[])`}
-      and ${channelId === undefined ? sql`true` : sql`a.content ->> 'channelId' = ${channelId}`}
-      and ${q === undefined ? sql`true` : containsNormalized(sql`(a.content ->> 'title')`, q)}
-    order by a.updated_at desc, a.id desc limit ${limit + 1}`)
-  const { items, next } = pageOf(rows, limit)
-  return { items: items.map(toDraftRow), next }
+  const page = await listPage(ctx, query, {
+    columns: sql<Row>`${rowColumns}`,
+    from: sql`news.article a`,
+    where: sql`a.organisation_id = ${node.id}`,
+    filters: { status: (status) => sql`a.state = any(${statesByStatus[status]}::text[])`, channelId: sql`a.content ->> 'channelId'` },
+    search: [sql`a.content ->> 'title'`],
+    order: newestFirst(sql`a.updated_at`, sql`a.id`),
+    sorts: {
+      title: ['text', sql`a.content ->> 'title'`],
+      editorName: ['text', sql`a.editor_name`],
+      updatedAt: ['moment', sql`a.updated_at`],
+    },
+  })
+  return { ...page, items: page.items.map(toDraftRow) }
 }
 
 /** @throws DomainError NOT_FOUND */

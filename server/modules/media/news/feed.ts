@@ -1,17 +1,7 @@
 /** The reader's feed and search. */
 import { disclosureCategories, type listFeed as operation } from '#contract/media/news'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
-import {
-  afterCursor,
-  containsNormalized,
-  type Context,
-  pageOf,
-  type Post,
-  type RawBuilder,
-  sql,
-  timestampKey,
-  toPairQuery,
-} from '#platform'
+import { containsNormalized, type Context, listPage, newestFirst, type Post, type RawBuilder, sql, toPairQuery } from '#platform'
 import { normalize } from '#search'
 import { isReadableAt, itemColumns, type ItemRow, type NewsItem, pathsDownTo, toItem } from './items.ts'
 
@@ -71,22 +61,21 @@ const passageWith = (word: string): RawBuilder<unknown> => sql`coalesce((
 export async function listNewest(
   ctx: Context,
   { path, counties }: Reader,
-  { channelId, q, cursor, limit }: FeedQuery,
+  query: FeedQuery,
   exceptIds: readonly string[] = [],
 ): Promise<Feed> {
+  const { channelId, q } = query
   const words = [...new Set(q?.split(/\s+/))]
   // A rare word needs the search index, and a common one the order of publication, so no plan suits all.
   if (q !== undefined) await ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
-  const rows = await ctx.query(sql<ItemRow & { key: string }>`
-    select ${itemColumns(words[0] === undefined ? {} : { summary: passageWith(words[0]) })}, ${timestampKey(sql`n.published_at`)} as key
-    from news.publication n
-    where ${isReadableAt(path)} and ${sql.join([sql`true`, ...words.map(containsWord)], sql` and `)} and n.id <> all(${exceptIds}::uuid[])
-      and ${afterCursor(cursor, { at: sql`n.published_at`, id: sql`n.id` })}
-      and exists (select from news.placement p where p.item_id = n.id
-        and ${isPlacedIn(counties)}
-        and ${q !== undefined && channelId === undefined ? sql`true` : isInChannel(channelId)})
-    order by n.published_at desc, n.id desc limit ${limit + 1}`)
-  const { items, next } = pageOf(rows, limit)
+  const { items, next } = await listPage(ctx, query, {
+    columns: sql<ItemRow>`${itemColumns(words[0] === undefined ? {} : { summary: passageWith(words[0]) })}`,
+    from: sql`news.publication n`,
+    where: sql`${isReadableAt(path)} and ${sql.join([sql`true`, ...words.map(containsWord)], sql` and `)} and n.id <> all(${exceptIds}::uuid[])
+      and exists (select from news.placement p where p.item_id = n.id and ${isPlacedIn(counties)}
+        and ${q !== undefined && channelId === undefined ? sql`true` : isInChannel(channelId)})`,
+    order: newestFirst(sql`n.published_at`, sql`n.id`),
+  })
   return { items: items.map((row) => toItem(row)), next }
 }
 

@@ -4,7 +4,7 @@ import type * as contract from '#contract/media/news'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { nameOf } from '#modules/directory/organisations'
-import { afterCursor, type Context, pageOf, type RawBuilder, sql, timestampKey } from '#platform'
+import { type Context, listPage, newestFirst, type RawBuilder, sql } from '#platform'
 import { ownChannelName, toChannel } from './channels.ts'
 import type { Content } from './content.ts'
 
@@ -55,14 +55,15 @@ export const mayReadAny = async (ctx: Context, ids: readonly string[]): Promise<
 
 export async function listFavourites(
   ctx: Context,
-  { itemId, cursor, limit }: QueryOf<typeof contract.listFavourites>,
+  query: QueryOf<typeof contract.listFavourites>,
 ): Promise<ReturnsOf<typeof contract.listFavourites>> {
-  const rows = await ctx.query(sql<ItemRow & { key: string }>`
-    select ${itemColumns()}, ${timestampKey(sql`f.added_at`)} as key from news.favourite f join news.publication n on n.id = f.item_id
-    where f.account_id = ${ctx.account.id} and ${isReadable(ctx)} and ${itemId === undefined ? sql`true` : sql`f.item_id = ${itemId}`}
-      and ${afterCursor(cursor, { at: sql`f.added_at`, id: sql`n.id` })}
-    order by f.added_at desc, n.id desc limit ${limit + 1}`)
-  const { items, next } = pageOf(rows, limit)
+  const { items, next } = await listPage(ctx, query, {
+    columns: sql<ItemRow>`${itemColumns()}`,
+    from: sql`news.favourite f join news.publication n on n.id = f.item_id`,
+    where: sql`f.account_id = ${ctx.account.id} and ${isReadable(ctx)}`,
+    filters: { itemId: sql`f.item_id` },
+    order: newestFirst(sql`f.added_at`, sql`n.id`),
+  })
   return { items: items.map((row) => toItem(row)), next }
 }
 

@@ -3,14 +3,14 @@ import type * as contract from '#contract/media/newsEditing'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import {
   advisoryLock,
-  afterCursor,
-  containsNormalized,
   type Context,
   domainError,
+  listPage,
+  matchesSearch,
+  newestFirst,
   type Node,
-  pageOf,
+  selectFrom,
   sql,
-  timestampKey,
   validationError,
 } from '#platform'
 import { itemColumns, type ItemRow, withChannel } from './items.ts'
@@ -22,23 +22,23 @@ type Row = ItemRow & { isOwn: boolean; isPinned: boolean; isLead: boolean }
 export async function listPlacements(
   ctx: Context,
   node: Node,
-  { q, channelId, cursor, limit }: QueryOf<typeof contract.listPlacements>,
+  query: QueryOf<typeof contract.listPlacements>,
 ): Promise<ReturnsOf<typeof contract.listPlacements>> {
-  const columns = sql`${itemColumns({ channelId: sql`p.channel_id` })}, n.organisation_id = p.organisation_id as is_own, p.is_pinned, p.is_lead`
-  const placed = sql`news.placement p join news.publication n on n.id = p.item_id
-    where p.organisation_id = ${node.id} and n.kind = 'article' and ${q === undefined ? sql`true` : containsNormalized(sql`n.title`, q)}
-      and ${channelId === undefined ? sql`true` : sql`p.channel_id = ${channelId}`}`
+  const placed = {
+    columns: sql<Row>`${itemColumns({ channelId: sql`p.channel_id` })}, n.organisation_id = p.organisation_id as is_own, p.is_pinned, p.is_lead`,
+    from: sql`news.placement p join news.publication n on n.id = p.item_id`,
+  }
+  const isMatch = sql`p.organisation_id = ${node.id} and n.kind = 'article' and ${matchesSearch([sql`n.title`], query.q)}
+    and ${query.channelId === undefined ? sql`true` : sql`p.channel_id = ${query.channelId}`}`
   const featured =
-    cursor === undefined
-      ? await ctx.query(
-          sql<Row>`select ${columns} from ${placed} and (p.is_pinned or p.is_lead) order by p.is_lead desc, n.published_at desc`,
-        )
+    query.cursor === undefined
+      ? await ctx.query(selectFrom(placed, sql`${isMatch} and (p.is_pinned or p.is_lead) order by p.is_lead desc, n.published_at desc`))
       : []
-  const others = await ctx.query(sql<Row & { key: string }>`
-    select ${columns}, ${timestampKey(sql`n.published_at`)} as key from ${placed} and not (p.is_pinned or p.is_lead)
-      and ${afterCursor(cursor, { at: sql`n.published_at`, id: sql`n.id` })}
-    order by n.published_at desc, n.id desc limit ${limit + 1}`)
-  const { items, next } = pageOf(others, limit)
+  const { items, next } = await listPage(ctx, query, {
+    ...placed,
+    where: sql`${isMatch} and not (p.is_pinned or p.is_lead)`,
+    order: newestFirst(sql`n.published_at`, sql`n.id`),
+  })
   return { items: [...featured, ...items].map(withChannel), next }
 }
 

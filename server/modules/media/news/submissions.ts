@@ -4,17 +4,15 @@ import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { findNode, nameOf } from '#modules/directory/organisations'
 import {
-  afterCursor,
   checkIdempotency,
-  containsNormalized,
   type Context,
   domainError,
   insert,
+  listPage,
+  newestFirst,
   type Node,
-  pageOf,
   sql,
   type TaskSource,
-  timestampKey,
   validationError,
 } from '#platform'
 import { dayOf } from '#rules'
@@ -35,16 +33,18 @@ const getSubmission = async (ctx: Context, id: string): Promise<Submission> =>
 export async function listSubmissions(
   ctx: Context,
   node: Node,
-  { direction, state, q, cursor, limit }: QueryOf<typeof contract.listSubmissions>,
+  query: QueryOf<typeof contract.listSubmissions>,
 ): Promise<ReturnsOf<typeof contract.listSubmissions>> {
-  const rows = await ctx.query(sql<Row & { key: string }>`
-    select ${columns}, ${timestampKey(sql`s.submitted_at`)} as key from ${submissions}
-    where ${direction === 'sent' ? sql`s.organisation_id` : sql`s.superior_id`} = ${node.id}
-      and ${state === undefined ? sql`true` : sql`s.state = ${state}`} and ${q === undefined ? sql`true` : containsNormalized(sql`n.title`, q)}
-      and ${afterCursor(cursor, { at: sql`s.submitted_at`, id: sql`s.id` })}
-    order by s.submitted_at desc, s.id desc limit ${limit + 1}`)
-  const { items, next } = pageOf(rows, limit)
-  return { items: items.map(toSubmission), next }
+  const page = await listPage(ctx, query, {
+    columns: sql<Row>`${columns}`,
+    from: submissions,
+    where: sql`${query.direction === 'sent' ? sql`s.organisation_id` : sql`s.superior_id`} = ${node.id}`,
+    filters: { state: sql`s.state` },
+    search: [sql`n.title`],
+    order: newestFirst(sql`s.submitted_at`, sql`s.id`),
+    sorts: { title: ['text', sql`n.title`], submittedAt: ['moment', sql`s.submitted_at`] },
+  })
+  return { ...page, items: page.items.map(toSubmission) }
 }
 
 /** @throws DomainError INVALID unless the article is the organisation's own, public, and new to this superior; ID_TAKEN */

@@ -1,7 +1,18 @@
 /** The terminals as officers see them: their states, names, repairs and unpairing. */
 import { type countTerminals, heartbeatSeconds, type listTerminals, type renameTerminal, terminalStates } from '#contract/media/terminals'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
-import { assertUnchanged, type Context, invalidCursor, isId, type Node, pageBy, type RawBuilder, Scope, sql, versionOf } from '#platform'
+import {
+  assertUnchanged,
+  type Context,
+  listPage,
+  type Node,
+  type RawBuilder,
+  type RowSource,
+  Scope,
+  selectFrom,
+  sql,
+  versionOf,
+} from '#platform'
 
 export type Terminal = ReturnsOf<typeof listTerminals>['items'][number]
 
@@ -28,20 +39,20 @@ export const isPairedWithin = (node: Pick<Node, 'path'>): RawBuilder<boolean> =>
 export const matchesTerminal = (q: string | undefined): RawBuilder<boolean> =>
   q === undefined ? sql<boolean>`true` : sql<boolean>`position(lower(${q}) in lower(o.short_name || ' ' || t.name)) > 0`
 
-/**
- * SQL: terminal `t` follows the cursor in the order of the tree.
- * @throws DomainError INVALID unless the cursor is an id
- */
-export function afterTerminal(cursor: string | undefined): RawBuilder<boolean> {
-  if (cursor === undefined) return sql<boolean>`true`
-  if (!isId(cursor)) throw invalidCursor()
-  return sql<boolean>`(t.path, t.id) > (select path, id from terminals.terminal where id = ${cursor})`
-}
+/** The order of a list of terminals `t`: that of the tree. */
+export const inTreeOrder = {
+  order: [
+    ['path', sql`t.path`],
+    ['id', sql`t.id`],
+  ],
+  cursorRow: (id: string) => sql`terminals.terminal t where t.id = ${id}`,
+} as const
 
-const selectTerminals = sql`
-  select t.id, t.name, t.organisation_id, o.short_name as organisation_name, ${stateSql} as state, ${faultSql} as fault, t.is_current,
-    t.used_bytes, t.free_bytes, t.paired_at, t.seen_at, t.repaired_at, t.repair_note
-  from terminals.terminal t join organisations.organisation o on o.id = t.organisation_id`
+const terminalRows: RowSource<TerminalRow> = {
+  columns: sql`t.id, t.name, t.organisation_id, o.short_name as organisation_name, ${stateSql} as state, ${faultSql} as fault, t.is_current,
+    t.used_bytes, t.free_bytes, t.paired_at, t.seen_at, t.repaired_at, t.repair_note`,
+  from: sql`terminals.terminal t join organisations.organisation o on o.id = t.organisation_id`,
+}
 
 type TerminalRow = Omit<Terminal, 'nameVersion'>
 
@@ -49,25 +60,29 @@ const serialize = (row: TerminalRow): Terminal => ({ ...row, nameVersion: versio
 
 /** Finds a terminal that is paired at or below the node. */
 export async function findTerminal(ctx: Context, node: Node, id: string): Promise<Terminal | undefined> {
-  const row = await ctx.find(sql<TerminalRow>`${selectTerminals} where t.id = ${id} and ${isPairedWithin(node)}`)
+  const row = await ctx.find(selectFrom(terminalRows, sql`t.id = ${id} and ${isPairedWithin(node)}`))
   return row && serialize(row)
 }
 
 /** @throws DomainError NOT_FOUND */
 export const getTerminal = async (ctx: Context, node: Node, id: string): Promise<Terminal> =>
-  serialize(await ctx.get(sql<TerminalRow>`${selectTerminals} where t.id = ${id} and ${isPairedWithin(node)}`))
+  serialize(await ctx.get(selectFrom(terminalRows, sql`t.id = ${id} and ${isPairedWithin(node)}`)))
 
 /** Lists in the order of the organisation tree. */
-export async function list(
-  ctx: Context,
-  node: Node,
-  { q, state, cursor, limit }: QueryOf<typeof listTerminals>,
-): Promise<ReturnsOf<typeof listTerminals>> {
-  const rows = await ctx.query(sql<TerminalRow>`
-    ${selectTerminals} where ${isPairedWithin(node)} and ${matchesTerminal(q)} and ${afterTerminal(cursor)}
-      and ${state === undefined ? sql`true` : sql`${stateSql} = ${state}`}
-    order by t.path, t.id limit ${limit + 1}`)
-  return pageBy(rows.map(serialize), limit, ({ id }) => id)
+export async function list(ctx: Context, node: Node, query: QueryOf<typeof listTerminals>): Promise<ReturnsOf<typeof listTerminals>> {
+  const page = await listPage(ctx, query, {
+    ...terminalRows,
+    ...inTreeOrder,
+    where: isPairedWithin(node),
+    filters: { state: stateSql, q: matchesTerminal },
+    sorts: {
+      organisationName: ['text', sql`o.short_name`],
+      name: ['text', sql`t.name`],
+      seenAt: ['moment', sql`t.seen_at`],
+      usedBytes: ['integer', sql`t.used_bytes`],
+    },
+  })
+  return { ...page, items: page.items.map(serialize) }
 }
 
 export async function countByState(ctx: Context, node: Node): Promise<ReturnsOf<typeof countTerminals>> {

@@ -4,11 +4,11 @@ import type { listAdmissions } from '#contract/membership/admission'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { nameOf } from '#modules/directory/organisations'
-import { type Context, type Node, pageByOffset, type Services, sql } from '#platform'
+import { type Context, listPage, type Node, type Services, sql } from '#platform'
 import { findAuthority } from './authority.ts'
 import { findQuota, getBookStock, readOwnQuotas } from './booklets.ts'
 import { isCandidate } from './join.ts'
-import { canAdmit, isWithin, type StoredAdmission, selectAdmissions } from './rows.ts'
+import { admissionRows, canAdmit, isWithin, type StoredAdmission } from './rows.ts'
 import { admissionProcedure } from './answers.ts'
 import { type RowWithAnswers, serializeRows } from './summary.ts'
 
@@ -27,16 +27,21 @@ export async function listAdmissionsAt(
   ctx: Context,
   keys: Keys,
   node: Node,
-  { ended, state, q, ...paging }: QueryOf<typeof listAdmissions>,
+  query: QueryOf<typeof listAdmissions>,
 ): Promise<ReturnsOf<typeof listAdmissions>> {
-  const { clause, toPage } = pageByOffset(paging)
+  const { ended, state } = query
   const due = sql`coalesce(ask_on, (select k.due_on from cases.case k where k.county = w.county and k.id = w.id))`
-  const isNamed = sql`(position(${q} in ${nameOf(sql`w.organisation_id`)}) > 0
-    or exists (select from members.member m where m.id = w.member_id and position(${q} in m.name) > 0))`
-  const filters = sql`${state === undefined ? sql`true` : sql`w.state = ${state}`} and ${q === undefined ? sql`true` : isNamed}`
   const isEnded = state === undefined ? ended !== undefined : admissionProcedure.states[state]?.end !== undefined
-  const which = isEnded ? sql`closed_on is not null order by closed_on desc` : sql`closed_on is null order by ${due}`
-  const { items, next } = toPage(await selectAdmissions(ctx, sql`${isWithin(node)} and ${filters} and ${which}, id ${clause}`))
+  const { items, next } = await listPage(ctx, query, {
+    ...admissionRows,
+    where: sql`${isWithin(node)} and ${isEnded ? sql`closed_on is not null` : sql`closed_on is null`}`,
+    filters: {
+      state: sql`w.state`,
+      q: (q) => sql`position(${q} in ${nameOf(sql`w.organisation_id`)}) > 0
+        or exists (select from members.member m where m.id = w.member_id and position(${q} in m.name) > 0)`,
+    },
+    order: isEnded ? sql`closed_on desc, id` : sql`${due}, id`,
+  })
   // Only the branch itself starts an admission. A superior who started it could not approve it later.
   const begins = canAdmit(node) && node.id === ctx.post.node.id
   const mayJoin = begins && !ended && holds(ctx.post.role, 'write:member')

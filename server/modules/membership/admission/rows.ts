@@ -1,6 +1,6 @@
 /** Reads `admission.way` rows and the candidate's member record. */
 import type { CaseDetail } from '#modules/core/cases'
-import { domainError, type Context, type Node, type RawBuilder, Scope, sql } from '#platform'
+import { type Context, domainError, type Node, type RawBuilder, type RowSource, Scope, selectFrom, sql } from '#platform'
 import { isMember, type Member, getCaseState } from '#procedures'
 import type { AdmissionProgress } from './answers.ts'
 
@@ -12,9 +12,14 @@ export interface StoredAdmission {
   state: string
 }
 
+export const admissionRows: RowSource<StoredAdmission> = {
+  columns: sql`county, id, member_id, organisation_id, state`,
+  from: sql`admission.way w`,
+}
+
 /** Selects admission rows. @param which an SQL condition on `admission.way w`, optionally followed by an order */
 export const selectAdmissions = (ctx: Context, which: RawBuilder<unknown>): Promise<StoredAdmission[]> =>
-  ctx.query(sql<StoredAdmission>`select county, id, member_id, organisation_id, state from admission.way w where ${which}`)
+  ctx.query(selectFrom(admissionRows, which))
 
 /** SQL condition: `w` belongs to this organisation or one below it. */
 export const isWithin = ({ path }: Pick<Node, 'path'>): RawBuilder<boolean> => new Scope(path).covers(sql`w.path`)

@@ -3,7 +3,7 @@ import { electingKinds, type listTerms, termViews } from '#contract/membership/e
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { normalizeTypedPinyin } from '#modules/directory/areas'
 import { formatBreadcrumbBetween, superiorsOf } from '#modules/directory/organisations'
-import { contains, type Context, type Node, pageByOffset, type RawBuilder, Scope, sql } from '#platform'
+import { contains, type Context, listPage, type Node, type RawBuilder, Scope, sql } from '#platform'
 import { procedures } from '#procedures/definitions'
 import { dayOf } from '#rules'
 
@@ -53,14 +53,16 @@ const stageOf = (version: number, state: string) =>
 
 /** Lists terms by their last day, earliest first. @throws DomainError INVALID for a cursor that no page returned */
 export async function listTermsBelow(ctx: Context, node: Node, query: Query): Promise<TermList> {
-  const { clause, toPage } = pageByOffset(query)
   const terms = selectTerms(node, query, dayOf(ctx.now))
   const counts = termViews.map((view) => sql`${view}::text, count(*) filter (where ${conditions[view]})`)
-  const [rows, counted] = await Promise.all([
-    ctx.query(sql<Row>`
-      select id, name, kind, path, seq, end_on, is_extended, status, case_id, state, version,
-        exists (select from cases.turn t where t.county = r.county and t.case_id = r.case_id and t.node_id = ${ctx.post.node.id}) as has_turn
-      from (${terms}) r where ${conditions[query.view]} order by end_on, path ${clause}`),
+  const [{ items: rows, next }, counted] = await Promise.all([
+    listPage(ctx, query, {
+      columns: sql<Row>`id, name, kind, path, seq, end_on, is_extended, status, case_id, state, version,
+        exists (select from cases.turn t where t.county = r.county and t.case_id = r.case_id and t.node_id = ${ctx.post.node.id}) as has_turn`,
+      from: sql`(${terms}) r`,
+      where: conditions[query.view],
+      order: sql`end_on, path`,
+    }),
     query.cursor === undefined
       ? ctx.get(sql<Pick<TermList, 'totals'>>`select jsonb_build_object(${sql.join(counts)}) as totals from (${terms}) r`)
       : { totals: null },
@@ -74,5 +76,5 @@ export async function listTermsBelow(ctx: Context, node: Node, query: Query): Pr
     trail: formatBreadcrumbBetween(node, path, superiors) || (row.id === node.id ? '' : node.name),
     election: caseId === null ? null : { caseId, stage: stageOf(version, state), openAt: hasTurn ? ctx.post.node.id : row.id },
   }))
-  return { ...toPage(items), ...counted }
+  return { items, next, ...counted }
 }

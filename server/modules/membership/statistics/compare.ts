@@ -6,7 +6,7 @@ import { setImmediate } from 'node:timers/promises'
 import { differenceKinds, type listDifferences, maxComparedPeople, type takeItem } from '#contract/membership/national'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { nameOf } from '#modules/directory/organisations'
-import { domainError, type Context, DomainError, type Node, Scope, type LocalizedText, type Services, sql, invalidCursor } from '#platform'
+import { type Context, domainError, DomainError, type LocalizedText, type Node, Scope, type Services, slicePage, sql } from '#platform'
 import { dayOf, maskIdentity } from '#rules'
 import { findIdentityNumberProblem, getRosterReader, type SheetRow, formatItemValue } from './cells.ts'
 import {
@@ -142,8 +142,7 @@ export async function listRosterDifferences(
   node: Node,
   query: QueryOf<typeof listDifferences>,
 ): Promise<Differences> {
-  const { kind, limit, cursor = '0' } = query
-  if (!/^\d{1,6}$/.test(cursor)) throw invalidCursor()
+  const { kind } = query
   const { parts, files, rows } = await loadRosterAndRecords(ctx, services, node)
   // Members of a branch without an upload are not reported as missing from the national roster.
   const covered = new Set(parts.map(({ organisationId }) => organisationId))
@@ -153,11 +152,9 @@ export async function listRosterDifferences(
   )
   const ofKind = (wanted: Difference['kind']) => all.filter((one) => one.kind === wanted && (wanted !== 'DIFFERS' || one.fields.length > 0))
   const chosen = (kind === undefined ? differenceKinds : [kind]).flatMap(ofKind)
-  const end = Number(cursor) + limit
   const [oldest] = parts
   return {
-    items: chosen.slice(Number(cursor), end),
-    next: end < chosen.length ? String(end) : null,
+    ...slicePage(chosen, query),
     uploaded: oldest === undefined ? null : { on: oldest.on, byName: oldest.byName },
     same: all.length - differenceKinds.flatMap(ofKind).length,
     counts: { DIFFERS: ofKind('DIFFERS').length, ONLY_HERE: ofKind('ONLY_HERE').length, ONLY_THERE: ofKind('ONLY_THERE').length },

@@ -4,7 +4,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listTransfers } from '#contract/membership/transfers'
 import { nameOf } from '#modules/directory/organisations'
-import { type Context, type Node, pageByOffset, Scope, type LocalizedText, type Services, sql, type Task } from '#platform'
+import { type Context, listPage, type LocalizedText, type Node, Scope, type Services, sql, type Task } from '#platform'
 import { type Answers, isChosen } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf, countDaysInclusive } from '#rules'
@@ -75,17 +75,18 @@ async function loadPage(
   node: Node,
   query: QueryOf<typeof listTransfers>,
 ): Promise<ReturnsOf<typeof listTransfers>> {
-  const { clause, toPage } = pageByOffset(query)
   const ofCase = sql`county = k.county and case_id = k.id`
-  const found = await ctx.query(sql<Row>`
-    select k.county, k.id, k.procedure, k.version, k.state, k.due_on as due, t.stuck_on, ${nameOf(sql`k.organisation_id`)} as owner, here.node_id as at,
+  const { items: rows, next } = await listPage(ctx, query, {
+    columns: sql<Row>`k.county, k.id, k.procedure, k.version, k.state, k.due_on as due, t.stuck_on, ${nameOf(sql`k.organisation_id`)} as owner, here.node_id as at,
       (select name from cases.concerned where ${ofCase} limit 1) as person,
-      (select string_agg(${nameOf(sql`w.node_id`)}, '、' order by length(w.path) desc) from cases.turn w where ${ofCase} and done_on is null) as waits_at
-    from transfers.transfer t join cases.case k on k.county = t.county and k.id = t.id
+      (select string_agg(${nameOf(sql`w.node_id`)}, '、' order by length(w.path) desc) from cases.turn w where ${ofCase} and done_on is null) as waits_at`,
+    from: sql`transfers.transfer t join cases.case k on k.county = t.county and k.id = t.id
     join lateral (
-      select node_id from cases.turn u where ${ofCase} and ${new Scope(node.path).covers(sql`u.path`)} order by length(u.path), u.since desc limit 1) here on true
-    where ${isOpenWithin(node)} and (${query.stuck === undefined} or t.stuck_on <= platform.today()) order by t.stuck_on, t.id ${clause}`)
-  const { items: rows, next } = toPage(found)
+      select node_id from cases.turn u where ${ofCase} and ${new Scope(node.path).covers(sql`u.path`)} order by length(u.path), u.since desc limit 1) here on true`,
+    where: isOpenWithin(node),
+    filters: { stuck: () => sql`t.stuck_on <= platform.today()` },
+    order: sql`t.stuck_on, t.id`,
+  })
   const listed = await loadListedAnswers(ctx, keys, rows, ['validUntil', 'where', 'signedBy'])
   const { total, stuck } = await countTransfers(ctx, node)
   const items = rows.map((row) => {

@@ -9,16 +9,16 @@ import { personNameToPinyin } from '#modules/directory/areas'
 import { admitGuest, type MeetingScope, getMeetingScope, deriveGuestId, storedGathering } from '#modules/party-life/meetings'
 import { verify } from '#pass'
 import {
-  afterCursor,
+  checkIdempotency,
   type Context,
   hashOf,
   insert,
-  timestampKey,
+  listPage,
+  type ListPage,
+  newestFirst,
   type Node,
-  pageOf,
   Scope,
   type Secrets,
-  checkIdempotency,
   sql,
   validationError,
 } from '#platform'
@@ -125,11 +125,11 @@ async function admit(
 }
 
 /** Lists the entry checks in this subtree, newest first. */
-export async function listEntryChecks(ctx: Context, node: Node, query: QueryOf<typeof contract.listDoorChecks>) {
-  const rows = await ctx.query(sql<EntryCheck & { key: string }>`
-    select ${columns}, ${timestampKey(sql`d.device_at`)} as key from floating.door_check d
-    where ${new Scope(node.path).covers(sql`d.path`)} and ${query.gatheringId === undefined ? sql`true` : sql`d.gathering_id = ${query.gatheringId}`}
-      and ${afterCursor(query.cursor, { at: sql`d.device_at`, id: sql`d.id` })}
-    order by d.device_at desc, d.id desc limit ${query.limit + 1}`)
-  return pageOf(rows, query.limit)
-}
+export const listEntryChecks = (ctx: Context, node: Node, query: QueryOf<typeof contract.listDoorChecks>): Promise<ListPage<EntryCheck>> =>
+  listPage(ctx, query, {
+    columns: sql`${columns}`,
+    from: sql`floating.door_check d`,
+    where: new Scope(node.path).covers(sql`d.path`),
+    filters: { gatheringId: sql`d.gathering_id` },
+    order: newestFirst(sql`d.device_at`, sql`d.id`),
+  })

@@ -10,13 +10,13 @@ import type { BodyOf, QueryOf } from '#contract/operation'
 import { findConfirmedRecord, listGuestAttendance, type GuestAttendance, recordEventTypes } from '#modules/party-life/meetings'
 import { namesOf } from '#modules/directory/organisations'
 import {
-  domainError,
   type Context,
+  domainError,
   DomainError,
   type Event,
   insert,
+  listPage,
   type Node,
-  pageByOffset,
   type Projection,
   type RawBuilder,
   Scope,
@@ -67,7 +67,7 @@ const queryParticipations = async (
 ): Promise<Participation[]> =>
   serializeParticipations(ctx, await ctx.query(sql<Row>`select ${columns} from floating.participation p where ${condition} ${tail}`))
 
-const newestFirst = sql`order by p.on_day desc, p.id`
+const latestDayFirst = sql`p.on_day desc, p.id`
 
 const withinYear = (year: number | undefined) =>
   year === undefined ? sql`true` : sql`p.on_day between ${`${year}-01-01`} and ${`${year}-12-31`}`
@@ -79,20 +79,20 @@ export async function listParticipationsInScope(
   query: QueryOf<typeof contract.listParticipations>,
 ): Promise<{ items: Participation[]; next: string | null }> {
   const scope = new Scope(node.path)
-  const { clause, toPage } = pageByOffset(query)
-  const rows = await queryParticipations(
-    ctx,
-    sql`(${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)}) and ${withinYear(query.year)}
-      and ${query.memberId === undefined ? sql`true` : sql`p.member_id = ${query.memberId}`}
+  const { items, next } = await listPage(ctx, query, {
+    columns: sql<Row>`${columns}`,
+    from: sql`floating.participation p`,
+    where: sql`(${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)}) and ${withinYear(query.year)}
       and ${query.disputed === 'true' ? sql`p.dispute is not null and p.outcome is null` : sql`true`}`,
-    sql`${newestFirst} ${clause}`,
-  )
-  return toPage(rows)
+    filters: { memberId: sql`p.member_id` },
+    order: latestDayFirst,
+  })
+  return { items: await serializeParticipations(ctx, items), next }
 }
 
 /** Lists a member's participations in a year. */
 export const listMemberParticipations = (ctx: Context, county: string, memberId: string, year: number): Promise<Participation[]> =>
-  queryParticipations(ctx, sql`p.county = ${county} and p.member_id = ${memberId} and ${withinYear(year)}`, newestFirst)
+  queryParticipations(ctx, sql`p.county = ${county} and p.member_id = ${memberId} and ${withinYear(year)}`, sql`order by ${latestDayFirst}`)
 
 /** Builds the SQL that inserts a participation for this registration. */
 export const insertParticipation = (

@@ -1,9 +1,9 @@
 /** Lists outgoing and incoming floating members. */
 import type * as contract from '#contract/party-life/floating'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
-import { contains, type Context, isDay, isId, type Node, Scope, sql, invalidCursor } from '#platform'
+import { contains, type Context, listPage, type Node, Scope, sql } from '#platform'
 import { addMonths, dayOf, floatStates } from '#rules'
-import { isAbsenceOver, serializeRegistrationRows, selectRegistrations, type StoredRegistration } from './rows.ts'
+import { isAbsenceOver, serializeRegistrationRows, registrationRows } from './rows.ts'
 
 /** Removes the empty levels from an area code. Levels end after 2, 4, 6 and 9 digits, so 532500 gives 5325 and 532530 stays whole. */
 const areaPrefix = (code: string): string =>
@@ -23,12 +23,8 @@ export async function list(
     query.side === 'OUT'
       ? scope.covers(sql`r.path`)
       : sql<boolean>`(${scope.covers(sql`r.host_path`)} or ${scope.covers(sql`r.branch_path`)})`
-  const [state, day, id] = query.cursor?.split('~') ?? []
-  if (query.cursor !== undefined && (!/^[01]$/.test(state ?? '') || !isDay(day) || !isId(id))) throw invalidCursor()
   // Registrations that wait for this side or have an overdue deadline come first.
   const waitingState = query.side === 'OUT' ? 'REGISTERED_OUT' : 'REPORTED_IN'
-  const isLate = (registration: StoredRegistration) =>
-    registration.state === waitingState || Object.values(registration.clocks).some((dueOn) => dueOn < today)
   const late = sql`(r.state = ${waitingState} or exists (select from jsonb_each_text(r.clocks) c where c.value < ${today}))::int`
   const isMatch = sql`${inScope} and ${query.all === 'true' ? sql`true` : sql`not ${isAbsenceOver}`}
     and ${query.areaCode === undefined ? sql`true` : sql`starts_with(r.area_code, ${areaPrefix(query.areaCode)})`}
@@ -37,26 +33,27 @@ export async function list(
   const hasState = query.state === undefined ? sql`true` : sql`r.state = ${query.state}`
   const hasDeadline = sql`${query.clock === undefined ? sql`true` : sql`r.clocks ->> ${query.clock} < ${addMonths(today, 1)}`}
     and ${query.overdue === undefined ? sql`true` : sql`not ${isAbsenceOver} and r.clocks ->> ${query.overdue} < ${today}`}`
-  const rows = await selectRegistrations(
-    ctx,
-    sql`${isMatch} and ${hasState} and ${hasDeadline}
-      and ${state === undefined ? sql`true` : sql`(1 - ${late}, r.out_on, r.id) > (${Number(state)}, ${day}::date, ${id}::uuid)`}`,
-    sql`order by 1 - ${late}, r.out_on, r.id limit ${query.limit + 1}`,
-  )
-  const page = rows.slice(0, query.limit)
+  const page = await listPage(ctx, query, {
+    ...registrationRows,
+    where: sql`${isMatch} and ${hasState} and ${hasDeadline}`,
+    order: [
+      ['integer', sql`1 - ${late}`],
+      ['day', sql`r.out_on`],
+      ['id', sql`r.id`],
+    ],
+  })
   const [items, counts, overdueCounts] = await Promise.all([
-    serializeRegistrationRows(ctx, page),
+    serializeRegistrationRows(ctx, page.items),
     ctx.query(sql<{ state: (typeof floatStates)[number]; n: number }>`
       select r.state, count(*)::int as n from floating.registration r where ${isMatch} and ${hasDeadline} group by 1`),
     ctx.query(sql<{ ruleId: string; n: number }>`
       select c.key as "ruleId", count(*)::int as n from floating.registration r cross join lateral jsonb_each_text(r.clocks) c
       where ${isMatch} and ${hasState} and not ${isAbsenceOver} and c.value < ${today} group by 1 order by 1`),
   ])
-  const last = rows.length > query.limit ? page.at(-1) : undefined
   const zeroCounts = Object.fromEntries(floatStates.map((each) => [each, 0])) as Record<(typeof floatStates)[number], number>
   return {
     items,
-    next: last === undefined ? null : `${isLate(last) ? 0 : 1}~${last.outOn}~${last.id}`,
+    next: page.next,
     counts: counts.reduce((sofar, row) => ({ ...sofar, [row.state]: row.n }), zeroCounts),
     late: Object.fromEntries(overdueCounts.map(({ ruleId, n }) => [ruleId, n])),
   }

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { Clock, Destination, FloatEntry, Pass, Registration, RegistrationRow } from '#contract/party-life/floating'
 import { areaNames } from '#modules/directory/areas'
 import { goLiveDaySql, namesOf } from '#modules/directory/organisations'
-import { type Context, DomainError, type RawBuilder, sql, advisoryLock } from '#platform'
+import { advisoryLock, type Context, DomainError, type RawBuilder, type RowSource, selectFrom, sql } from '#platform'
 import { addDays, dayOf, departureAdvice, floatClocks, type FloatFacts, groupDepartureAdvice, untriedTracingMethods } from '#rules'
 
 export type Row = z.output<typeof RegistrationRow>
@@ -68,6 +68,8 @@ export const isAbsenceOver = sql<boolean>`r.state in ('RETURNED', 'CLOSED')`
 export const wasAwayOn = (day: string): RawBuilder<boolean> =>
   sql`(r.out_on <= ${day} and (not ${isAbsenceOver} or ${absenceEnd} > ${day}))`
 
+export const registrationRows: RowSource<StoredRegistration> = { columns: sql`${columns}`, from: sql`floating.registration r` }
+
 /**
  * Loads matching registrations, and optionally locks them. The lock is a separate statement, so that a transaction that waited for it sees
  * a pass issued in the meantime.
@@ -79,7 +81,7 @@ export async function selectRegistrations(
   lock = false,
 ): Promise<StoredRegistration[]> {
   if (lock) await ctx.query(sql`select from floating.registration r where ${condition} ${tail} for update`)
-  return ctx.query(sql<StoredRegistration>`select ${columns} from floating.registration r where ${condition} ${tail}`)
+  return ctx.query(selectFrom(registrationRows, sql`${condition} ${tail}`))
 }
 
 /**

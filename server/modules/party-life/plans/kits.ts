@@ -3,41 +3,42 @@ import type { z } from 'zod'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/party-life/plans'
 import {
-  domainError,
+  assertOwnsFiles,
+  checkIdempotency,
   type Context,
+  domainError,
   DomainError,
   hashOf,
-  isId,
-  assertOwnsFiles,
-  type Node,
-  pageBy,
-  type RawBuilder,
-  save,
-  checkIdempotency,
-  sql,
-  invalidCursor,
   holdFiles,
+  listPage,
+  type Node,
+  type RowSource,
+  save,
+  selectFrom,
+  sql,
 } from '#platform'
 import { publishersFor } from './publishers.ts'
 
 type Kit = z.output<typeof contract.Kit>
 type Row = Omit<Kit, 'organisationName'>
 
-const columns = sql`k.id, k.organisation_id, k.month, k.title, k.agenda, k.reading, k.task, k.published_at, k.withdrawn_at, k.version, (
+const columns = sql<Row>`k.id, k.organisation_id, k.month, k.title, k.agenda, k.reading, k.task, k.published_at, k.withdrawn_at, k.version, (
     select coalesce(jsonb_agg(jsonb_build_object('fileId', f.id, 'name', f.name, 'mediaType', f.media_type, 'bytes', f.bytes)
       order by array_position(k.file_ids, f.id)), '[]')
     from platform.file f where f.id = any(k.file_ids)) as files`
 
-const kitsWhere = (condition: RawBuilder<unknown>, rest: RawBuilder<unknown> = sql``) =>
-  sql<Row>`select ${columns} from plans.kit k where ${condition} ${rest}`
+const kitRows: RowSource<Row> = { columns, from: sql`plans.kit k` }
 
 /** Lists the kits available to this organisation in a range of months, by month and then nearest publisher first. */
 export async function listAvailableKits(ctx: Context, node: Node, from: string, until: string): Promise<Kit[]> {
   const publishers = await publishersFor(ctx, node)
   const distance = new Map(publishers.map(({ id }, n) => [id, n]))
   const rows = await ctx.query(
-    kitsWhere(sql`k.county = any(${[...new Set(publishers.map(({ county }) => county))]}::text[])
-      and k.organisation_id = any(${[...distance.keys()]}::uuid[]) and k.month between ${from} and ${until} and k.withdrawn_at is null`),
+    selectFrom(
+      kitRows,
+      sql`k.county = any(${[...new Set(publishers.map(({ county }) => county))]}::text[])
+      and k.organisation_id = any(${[...distance.keys()]}::uuid[]) and k.month between ${from} and ${until} and k.withdrawn_at is null`,
+    ),
   )
   const order = ({ month, organisationId, title }: Row) =>
     `${month} ${String(distance.get(organisationId) ?? 99).padStart(2, '0')} ${title}`
@@ -51,17 +52,20 @@ export async function listKits(
   node: Node,
   query: QueryOf<typeof contract.listKits>,
 ): Promise<ReturnsOf<typeof contract.listKits>> {
-  const [month = '', id = ''] = (query.cursor ?? '').split('~')
-  if (query.cursor !== undefined && (!/^\d{4}-\d\d$/.test(month) || !isId(id))) throw invalidCursor()
-  const ofNode = sql`k.county = ${node.county} and k.organisation_id = ${node.id}`
-  const after = query.cursor === undefined ? sql`true` : sql`(k.month < ${month} or (k.month = ${month} and k.id > ${id}::uuid))`
-  const rows = await ctx.query(kitsWhere(sql`${ofNode} and ${after}`, sql`order by k.month desc, k.id limit ${query.limit + 1}`))
-  const { items, next } = pageBy(rows, query.limit, (last) => `${last.month}~${last.id}`)
-  return { items: items.map((row) => ({ ...row, organisationName: node.name })), next }
+  const page = await listPage(ctx, query, {
+    ...kitRows,
+    where: sql`k.county = ${node.county} and k.organisation_id = ${node.id}`,
+    order: [
+      ['month', sql`k.month`, 'desc'],
+      ['id', sql`k.id`],
+    ],
+    sorts: { month: ['month', sql`k.month`], title: ['text', sql`k.title`] },
+  })
+  return { ...page, items: page.items.map((row) => ({ ...row, organisationName: node.name })) }
 }
 
 async function getOwnKit(ctx: Context, node: Node, id: string): Promise<Kit> {
-  const row = await ctx.get(kitsWhere(sql`k.county = ${node.county} and k.id = ${id} and k.organisation_id = ${node.id}`))
+  const row = await ctx.get(selectFrom(kitRows, sql`k.county = ${node.county} and k.id = ${id} and k.organisation_id = ${node.id}`))
   return { ...row, organisationName: node.name }
 }
 

@@ -3,7 +3,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/party-life/questionbank'
 import type { QuestionContent } from '#contract/party-life/quiz'
 import { nameOf, selectOwnAndSuperiorIds } from '#modules/directory/organisations'
-import { containsNormalized, type Context, invalidCursor, type Node, pageBy, type RawBuilder, sql } from '#platform'
+import { type Context, listPage, type Node, type RawBuilder, sql } from '#platform'
 
 type QuestionList = ReturnsOf<typeof contract.listBankQuestions>
 type Row = Omit<contract.BankQuestion, keyof QuestionContent> & { content: QuestionContent; position: number }
@@ -30,22 +30,22 @@ export const getQuestion = async (ctx: Context, id: string): Promise<contract.Ba
 
 /** Lists the newest first. A superior's exam questions are left out, because this organiser may have to take that exam. */
 export async function listQuestions(ctx: Context, node: Node, query: QueryOf<typeof contract.listBankQuestions>): Promise<QuestionList> {
-  const { q = '', type = null, usage = null, topic = null, retired, cursor = null, limit } = query
-  if (cursor !== null && !/^\d{1,15}$/.test(cursor)) throw invalidCursor()
   const isVisible = sql`q.organisation_id in (${selectOwnAndSuperiorIds(node.path)}) and (q.organisation_id = ${node.id} or q.usage = 'PRACTICE')`
-  const [rows, counts] = await Promise.all([
-    ctx.query(sql<Row>`
-      select ${columns} from ${latestRevisions}
-      where ${isVisible} and q.is_retired = ${retired !== undefined} and ${containsNormalized(sql`q.stem`, q)}
-        and q.type = coalesce(${type}, q.type) and q.usage = coalesce(${usage}, q.usage) and q.topic = coalesce(${topic}, q.topic)
-        and (${cursor}::bigint is null or q.position < ${cursor}::bigint)
-      order by q.position desc limit ${limit + 1}`),
+  const [page, counts] = await Promise.all([
+    listPage(ctx, query, {
+      columns: sql<Row>`${columns}`,
+      from: latestRevisions,
+      where: sql`${isVisible} and q.is_retired = ${query.retired !== undefined}`,
+      filters: { type: sql`q.type`, usage: sql`q.usage`, topic: sql`q.topic` },
+      search: [sql`q.stem`],
+      order: [['integer', sql`q.position`, 'desc']],
+      sorts: { stem: ['text', sql`q.stem`], topic: ['text', sql`q.topic`] },
+    }),
     ctx.query(sql<QuestionList['counts'][number]>`
       select topic, type, usage, count(*)::int as count from questionbank.question q where ${isVisible} and not is_retired
       group by topic, type, usage order by min(position)`),
   ])
-  const { items, next } = pageBy(rows, limit, ({ position }) => String(position))
-  return { items: items.map(serialize), next, counts }
+  return { ...page, items: page.items.map(serialize), counts }
 }
 
 export async function listVersions(ctx: Context, node: Node, id: string): Promise<ReturnsOf<typeof contract.listQuestionVersions>> {

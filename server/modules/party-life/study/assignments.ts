@@ -4,19 +4,17 @@ import type * as contract from '#contract/party-life/courses'
 import { isOnRoster } from '#modules/directory/members'
 import { nameOf, selectActiveSubtreeIds, selectOwnAndSuperiorIds } from '#modules/directory/organisations'
 import {
-  afterCursor,
   checkIdempotency,
   type Context,
+  listPage,
+  newestFirst,
   type Node,
-  pageByOffset,
-  pageOf,
   type RawBuilder,
   save,
   Scope,
   sql,
   type TableRow,
   type TaskSource,
-  timestampKey,
   validationError,
 } from '#platform'
 import { dayOf } from '#rules'
@@ -62,18 +60,18 @@ export function listOwnAssignments(ctx: Context): Promise<Assignment[]> {
     order by a.due_on nulls last, a.created_at desc limit 50`)
 }
 
-export async function listAssignments(
+export const listAssignments = (
   ctx: Context,
   node: Node,
-  { cursor, limit }: QueryOf<typeof contract.listAssignments>,
-): Promise<ReturnsOf<typeof contract.listAssignments>> {
-  const rows = await ctx.query(sql<Assignment & { key: string }>`
-    select ${columns}, ${timestampKey(sql`a.created_at`)} as key from study.assignment a
-    where a.organisation_id in (${selectOwnAndSuperiorIds(node.path)}) and (a.organisation_id = ${node.id} or not a.is_ended)
-      and ${afterCursor(cursor, { at: sql`a.created_at`, id: sql`a.id` })}
-    order by a.created_at desc, a.id desc limit ${limit + 1}`)
-  return pageOf(rows, limit)
-}
+  query: QueryOf<typeof contract.listAssignments>,
+): Promise<ReturnsOf<typeof contract.listAssignments>> =>
+  listPage(ctx, query, {
+    columns: sql<Assignment>`${columns}`,
+    from: sql`study.assignment a`,
+    where: sql`a.organisation_id in (${selectOwnAndSuperiorIds(node.path)}) and (a.organisation_id = ${node.id} or not a.is_ended)`,
+    order: newestFirst(sql`a.created_at`, sql`a.id`),
+    sorts: { title: ['text', sql`a.title`], dueOn: ['day', sql`a.due_on`] },
+  })
 
 /** Lists the courses in use at an organisation and its superiors, newest first. */
 export const listAssignableCourses = async (ctx: Context, { path }: Node): Promise<ReturnsOf<typeof contract.listAssignableCourses>> => ({
@@ -121,26 +119,25 @@ export async function listCompletions(
   id: string,
   query: QueryOf<typeof contract.listCompletions>,
 ): Promise<Completions> {
-  const { cursor, limit, incomplete } = query
-  const { clause, toPage } = pageByOffset({ cursor, limit })
   const { audience, courses } = await getAssignment(ctx, node, id)
   const packIds = courses.map(({ packId }) => packId)
-  const learners = sql`
-    with learner as (
+  const learners = sql`(
       select m.*, coalesce(c.pack_ids, '{}') as pack_ids from (${selectLearners(node, audience)}) m
       left join (select member_id, array_agg(pack_id) as pack_ids from study.completion where pack_id = any(${packIds}::uuid[]) group by member_id) c
-        on c.member_id = m.id)`
+        on c.member_id = m.id) learner`
   // An assignment whose courses were all withdrawn is complete for no learner.
   const isComplete = sql`cardinality(pack_ids) = ${Math.max(1, packIds.length)}`
-  const [rows, counts] = await Promise.all([
-    ctx.query(sql<Completions['items'][number]>`
-      ${learners} select id as member_id, name, ${nameOf(sql`organisation_id`)} as organisation_name, pack_ids as completed_pack_ids
-      from (select * from learner where not (${incomplete !== undefined} and ${isComplete})
-        order by path, pinyin, id ${clause}) shown order by path, pinyin, id`),
+  const [{ items, next }, counts] = await Promise.all([
+    listPage(ctx, query, {
+      columns: sql<Completions['items'][number]>`
+        id as member_id, name, ${nameOf(sql`learner.organisation_id`)} as organisation_name, pack_ids as completed_pack_ids`,
+      from: learners,
+      where: query.incomplete === undefined ? sql`true` : sql`not (${isComplete})`,
+      order: sql`path, pinyin, id`,
+    }),
     ctx.get(sql<Pick<Completions, 'learnerCount' | 'completedCount'>>`
-      ${learners} select count(*)::int as learner_count, count(*) filter (where ${isComplete})::int as completed_count from learner`),
+      select count(*)::int as learner_count, count(*) filter (where ${isComplete})::int as completed_count from ${learners}`),
   ])
-  const { items, next } = toPage(rows)
   ctx.audit({ operation: 'study.listCompletions', county: node.county, subjectId: id, rows: items.length })
   return { items, next, ...counts }
 }

@@ -7,23 +7,22 @@ import { cancelReview, submitForReview, withStaffingNotice } from '#modules/core
 import { getPlayableAsset, holdAssets, releaseAssets } from '#modules/media/library'
 import { namesOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import {
-  domainError,
-  afterCursor,
+  advisoryLock,
+  checkIdempotency,
   containsNormalized,
   type Context,
+  domainError,
   DomainError,
   hashOf,
+  holdFiles,
   insert,
-  timestampKey,
+  listPage,
+  newestFirst,
   type Node,
-  pageOf,
   type RawBuilder,
   Scope,
   type Services,
-  checkIdempotency,
   sql,
-  advisoryLock,
-  holdFiles,
 } from '#platform'
 import { dayOf } from '#rules'
 import { hasOutdatedQuiz } from './outdatedQuizzes.ts'
@@ -67,17 +66,13 @@ export const findReaderOrganisation = ({ caller: { post } }: Context): Node | un
   post !== null && (holds(post.role, 'read:gathering') || editorialRoles.includes(post.role)) ? post.node : undefined
 
 /** Packs that meet the condition, the newest first. */
-async function listWhere(
-  ctx: Context,
-  where: RawBuilder<unknown>,
-  view: typeof forReaders,
-  { cursor, limit }: QueryOf<typeof listPublishedPacks>,
-) {
-  const rows = await ctx.query(sql<StoredPack & { key: string }>`
-    select ${columns}, ${partKindsOnly}, ${timestampKey(sql`p.published_at`)} as key from study.pack p
-    where ${where} and ${afterCursor(cursor, { at: sql`p.published_at`, id: sql`p.id` })}
-    order by p.published_at desc, p.id desc limit ${limit + 1}`)
-  const { items, next } = pageOf(rows, limit)
+async function listWhere(ctx: Context, where: RawBuilder<unknown>, view: typeof forReaders, query: QueryOf<typeof listPublishedPacks>) {
+  const { items, next } = await listPage(ctx, query, {
+    columns: sql<StoredPack>`${columns}, ${partKindsOnly}`,
+    from: sql`study.pack p`,
+    where,
+    order: newestFirst(sql`p.published_at`, sql`p.id`),
+  })
   return { items: (await serializePacks(ctx, items.map(view))).map(({ parts: _parts, ...row }) => row), next }
 }
 

@@ -3,18 +3,17 @@ import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import type { askQuestion, listQuestions, Question } from '#contract/party-life/study'
 import {
-  findAccountsBySubject,
-  afterCursor,
+  assertUnchanged,
+  checkIdempotency,
   type Context,
   DomainError,
+  findAccountsBySubject,
+  listPage,
   listPostHolders,
-  timestampKey,
+  newestFirst,
   type Node,
-  pageOf,
-  checkIdempotency,
-  sql,
   notifyAll,
-  assertUnchanged,
+  sql,
   versionOf,
 } from '#platform'
 import { getPackTitles } from './packs.ts'
@@ -93,13 +92,13 @@ export async function answerQuestion(ctx: Context, node: Node, id: string, text:
 }
 
 /** Questions to this branch, the newest first. */
-export async function listBranchQuestions(ctx: Context, node: Node, { cursor, limit }: QueryOf<typeof listQuestions>) {
-  const rows = await ctx.query(sql<QuestionRow & { key: string }>`
-    select ${columns}, ${timestampKey(sql`q.asked_at`)} as key from study.question q
-    where q.county = ${node.county} and q.organisation_id = ${node.id}
-      and ${afterCursor(cursor, { at: sql`q.asked_at`, id: sql`q.id` })}
-    order by q.asked_at desc, q.id desc limit ${limit + 1}`)
-  const page = pageOf(rows, limit)
+export async function listBranchQuestions(ctx: Context, node: Node, query: QueryOf<typeof listQuestions>) {
+  const page = await listPage(ctx, query, {
+    columns: sql<QuestionRow>`${columns}`,
+    from: sql`study.question q`,
+    where: sql`q.county = ${node.county} and q.organisation_id = ${node.id}`,
+    order: newestFirst(sql`q.asked_at`, sql`q.id`),
+  })
   ctx.audit({ operation: 'study.listQuestions', county: node.county, subjectId: node.id, rows: page.items.length })
   return { ...page, items: page.items.map(withVersion) }
 }

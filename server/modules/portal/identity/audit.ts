@@ -6,18 +6,18 @@ import { type Role, roles } from '#contract/roles'
 import { selectPastAndPresentSubtreeIds } from '#modules/directory/organisations'
 import { memberNamesOf, findMembersByName } from '#modules/directory/members'
 import {
-  findAccountsBySubject,
-  domainError,
   type Context,
+  domainError,
   DomainError,
-  isId,
+  findAccountsBySubject,
+  listPage,
+  type ListPage,
+  type ListQuery,
   type Node,
-  pageBy,
   type RawBuilder,
   type Services,
   sql,
   validationError,
-  invalidCursor,
 } from '#platform'
 import { auditActionLabel } from './auditActions.ts'
 
@@ -117,21 +117,16 @@ async function filterCondition(ctx: Context, node: Node, filters: Filters): Prom
   return sql.join(conditions, sql` and `)
 }
 
-/**
- * SQL: the entry comes after the cursor, whose format is `transaction~id`.
- * @throws DomainError INVALID
- */
-function cursorCondition(cursor: string | undefined): RawBuilder<unknown> {
-  if (cursor === undefined) return sql`true`
-  const [transaction = '', id] = cursor.split('~')
-  if (!isTransactionId(transaction) || !isId(id)) throw invalidCursor()
-  return sql`(a.transaction, a.id) < (${transaction}::xid8, ${id}::uuid)`
-}
-
-const queryEntries = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
-  ctx.query(sql<AuditRow>`
-    select ${columns} from platform.audit a left join platform.post p on p.id = a.post_id where ${where}
-    order by a.transaction desc, a.id desc limit ${limit}`)
+const listEntries = (ctx: Context, where: RawBuilder<unknown>, query: Pick<ListQuery, 'cursor' | 'limit'>): Promise<ListPage<AuditRow>> =>
+  listPage(ctx, query, {
+    columns: sql`${columns}`,
+    from: sql`platform.audit a left join platform.post p on p.id = a.post_id`,
+    where,
+    order: [
+      ['transaction', sql`a.transaction`, 'desc'],
+      ['id', sql`a.id`, 'desc'],
+    ],
+  })
 
 async function serializeEntries(ctx: Context, services: Services, rows: readonly AuditRow[]): Promise<AuditLogEntry[]> {
   const nodes = await services.hierarchy.findAll(ctx, new Set(rows.flatMap(({ nodeId }) => nodeId ?? [])))
@@ -150,16 +145,15 @@ export async function listAuditEntries(
   node: Node,
   { cursor, limit, ...filters }: QueryOf<typeof contract.listEntries>,
 ) {
-  const rows = await queryEntries(ctx, sql`${await filterCondition(ctx, node, filters)} and ${cursorCondition(cursor)}`, limit + 1)
-  const { items, next } = pageBy(rows, limit, (last) => `${last.transaction}~${last.id}`)
+  const { items, next } = await listEntries(ctx, await filterCondition(ctx, node, filters), { cursor, limit })
   ctx.audit({ operation: 'audit.listEntries', county: node.county, subjectId: null, rows: items.length })
   return { items: await serializeEntries(ctx, services, items), next }
 }
 
 /** @throws DomainError TOO_MANY_RECORDS */
 export async function listForExport(ctx: Context, services: Services, node: Node, filters: Filters): Promise<AuditLogEntry[]> {
-  const rows = await queryEntries(ctx, await filterCondition(ctx, node, filters), contract.mostExported + 1)
-  if (rows.length > contract.mostExported) throw tooManyRecordsError()
+  const { items: rows, next } = await listEntries(ctx, await filterCondition(ctx, node, filters), { limit: contract.mostExported })
+  if (next !== null) throw tooManyRecordsError()
   ctx.audit({ operation: 'audit.exportEntries', county: node.county, subjectId: null, rows: rows.length })
   return serializeEntries(ctx, services, rows)
 }

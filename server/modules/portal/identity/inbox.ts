@@ -7,18 +7,17 @@ import {
   assertUnchanged,
   type Context,
   domainError,
-  loadChannelSettings,
-  setSmsEnabled,
-  afterCursor,
   DomainError,
   done,
   handle,
-  type RouteHandler,
-  timestampKey,
-  pageOf,
+  listPage,
+  loadChannelSettings,
+  newestFirst,
   pushKeyOf,
   put,
+  type RouteHandler,
   type Services,
+  setSmsEnabled,
   sql,
   subscribeToPush,
   unsubscribeFromPush,
@@ -50,15 +49,15 @@ export function inboxRoutes({ secrets, demo, tasks, zone }: Services): RouteHand
   return [
     handle(listMyTasks, async (ctx) => ({ items: await tasks(ctx) })),
     handle(contract.listNotifications, async (ctx, { query }) => {
-      const pageQuery = ctx.query(sql<Notification & { key: string }>`
-        select id, at, kind, title, body, because, href, read_at, ${timestampKey(sql`at`)} as key
-        from platform.notification where ${isReadableNotificationSql(ctx.account)} and ${afterCursor(query.cursor, { at: sql`at`, id: sql`id` })}
-          and ${query.asking === 'true' ? sql`kind ~ '[.]to[A-Z]'` : sql`true`}
-        order by at desc, id desc limit ${query.limit + 1}`)
+      const pageQuery = listPage(ctx, query, {
+        columns: sql<Notification>`id, at, kind, title, body, because, href, read_at`,
+        from: sql`platform.notification`,
+        where: sql`${isReadableNotificationSql(ctx.account)} and ${query.asking === 'true' ? sql`kind ~ '[.]to[A-Z]'` : sql`true`}`,
+        order: newestFirst(sql`at`, sql`id`),
+      })
       const unreadQuery = ctx.query(sql<{ unread: number }>`
         select count(*)::int as unread from platform.notification where ${isReadableNotificationSql(ctx.account)} and read_at is null`)
-      const [rows, [count]] = await Promise.all([pageQuery, unreadQuery])
-      const { items, next } = pageOf(rows, query.limit)
+      const [{ items, next }, [count]] = await Promise.all([pageQuery, unreadQuery])
       // Personnel records are shown only through audited operations.
       return { items: zone === 'intranet' ? items : await withCaseSubjects(ctx, { secrets }, items), next, unread: count?.unread ?? 0 }
     }),

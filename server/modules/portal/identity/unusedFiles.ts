@@ -1,7 +1,7 @@
 /** The caller's uploads that no record holds. They count against the quota until they are deleted. */
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/portal/files'
-import { type Context, deleteFiles, domainError, fileHoldsBackfill, isBackfillPendingSql, isHeldSql, pageByOffset, sql } from '#platform'
+import { type Context, deleteFiles, domainError, fileHoldsBackfill, isBackfillPendingSql, isHeldSql, listPage, sql } from '#platform'
 
 type UnusedFiles = ReturnsOf<typeof contract.listUnusedFiles>
 
@@ -18,12 +18,13 @@ async function assertHoldsKnown(ctx: Context): Promise<void> {
 /** Lists them by size, largest first. @throws DomainError WRONG_STATE */
 export async function listUnusedFiles(ctx: Context, query: QueryOf<typeof contract.listUnusedFiles>): Promise<UnusedFiles> {
   await assertHoldsKnown(ctx)
-  const { clause, toPage } = pageByOffset(query)
-  return toPage(
-    await ctx.query(sql<UnusedFiles['items'][number]>`
-      select id, name, media_type, bytes, created_at, (sweep_after at time zone 'Asia/Shanghai')::date as deletes_on
-      from platform.file f where account_id = ${ctx.account.id} and not ${isHeldSql} order by bytes desc, id ${clause}`),
-  )
+  return listPage(ctx, query, {
+    columns: sql`id, name, media_type, bytes, created_at, (sweep_after at time zone 'Asia/Shanghai')::date as deletes_on`,
+    from: sql`platform.file f`,
+    where: sql`account_id = ${ctx.account.id} and not ${isHeldSql}`,
+    order: sql`bytes desc, id`,
+    sorts: { name: ['text', sql`name`], bytes: ['integer', sql`bytes`], createdAt: ['moment', sql`created_at`] },
+  })
 }
 
 /** Idempotent; another user's file counts as missing. @throws DomainError WRONG_STATE if a record holds the file */

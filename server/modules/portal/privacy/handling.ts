@@ -9,13 +9,21 @@ import {
 } from '#contract/portal/privacy'
 import { holds, rolesWith } from '#contract/roles'
 import { withdrawCasesOnClosure } from '#modules/core/cases'
-import { type Context, notifyAll, pageByOffset, type RawBuilder, type Services, sql, type Task, isUsablePostSql } from '#platform'
+import { type Context, isUsablePostSql, listPage, notifyAll, type RawBuilder, type Services, sql, type Task } from '#platform'
 import { dayOf } from '#rules'
 import { correctName, findNewRosterName } from './correctName.ts'
 import { eraseSubjectData, eraseUnlessKept } from './erase.ts'
 import { describeErasure, type Keys, listCasesInScope } from './erasurePlan.ts'
 import { queueKeptCases } from './keptCases.ts'
-import { alreadyClosedError, findErasureScope, isOverdueSql, selectRequests, serializeRequest, type StoredRequest } from './requests.ts'
+import {
+  alreadyClosedError,
+  findErasureScope,
+  isOverdueSql,
+  requestRows,
+  selectRequests,
+  serializeRequest,
+  type StoredRequest,
+} from './requests.ts'
 import { getSubject, withSubjectAccess } from './subject.ts'
 
 type Answer = BodyOf<typeof answerPrivacyRequest>
@@ -35,17 +43,19 @@ export async function listHandledRequests(
   keys: Keys,
   query: QueryOf<typeof listPrivacyRequests>,
 ): Promise<ReturnsOf<typeof listPrivacyRequests>> {
-  const { clause, toPage } = pageByOffset(query)
-  const rows = await ctx.query(selectRequests(sql`${isHandledSql(ctx)} order by r.closed_at desc nulls first, r.due_on, r.id ${clause}`))
-  const page = toPage(
-    rows.map((row) => ({
-      ...serializeRequest(keys, row),
-      phone: row.phoneSealed && keys.secrets.open(row.phoneSealed),
-      takesName: row.takesName,
-    })),
-  )
-  ctx.audit({ operation: listPrivacyRequests.id, county: ctx.post.node.county, subjectId: null, rows: page.items.length })
-  return page
+  const page = await listPage(ctx, query, {
+    ...requestRows,
+    where: isHandledSql(ctx),
+    order: sql`r.closed_at desc nulls first, r.due_on, r.id`,
+    sorts: { applicantName: ['text', sql`a.name`], dueOn: ['day', sql`r.due_on`] },
+  })
+  const items = page.items.map((row) => ({
+    ...serializeRequest(keys, row),
+    phone: row.phoneSealed && keys.secrets.open(row.phoneSealed),
+    takesName: row.takesName,
+  }))
+  ctx.audit({ operation: listPrivacyRequests.id, county: ctx.post.node.county, subjectId: null, rows: items.length })
+  return { ...page, items }
 }
 
 async function carryOut(ctx: Context, services: Services, request: StoredRequest): Promise<void> {

@@ -2,7 +2,7 @@
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { listMyFiles } from '#contract/portal/privacy'
 import { getTopOrganisation } from '#modules/directory/organisations'
-import { type Context, pageByOffset, sql } from '#platform'
+import { type Context, listPage, sql } from '#platform'
 import { getAttachedFiles } from '#procedures'
 import { type Keys, listSubjectCases } from './erasurePlan.ts'
 import { namesAnotherPerson } from './exportData.ts'
@@ -27,12 +27,14 @@ async function listPersonalFileIds(ctx: Context, keys: Keys, subject: DataSubjec
 
 /** An upload does not record its post. So present and former staff get only the files that a personal record of theirs holds. */
 export async function listOwnFiles(ctx: Context, keys: Keys, query: QueryOf<typeof listMyFiles>): Promise<FilePage> {
-  const { clause, toPage } = pageByOffset(query)
   const subject = await getSubject(ctx, ctx.account.id)
   const isPersonal = subject.isStaff ? sql`id = any(${await listPersonalFileIds(ctx, keys, subject)}::uuid[])` : sql`not of_office`
-  const rows = await ctx.query(sql<FilePage['items'][number]>`
-    select id, name, media_type, bytes, created_at from platform.file
-    where account_id = ${subject.accountId} and ${isPersonal} order by created_at desc, id ${clause}`)
+  const page = await listPage(ctx, query, {
+    columns: sql<FilePage['items'][number]>`id, name, media_type, bytes, created_at`,
+    from: sql`platform.file`,
+    where: sql`account_id = ${subject.accountId} and ${isPersonal}`,
+    order: sql`created_at desc, id`,
+  })
   ctx.audit({ operation: listMyFiles.id, county: (await getTopOrganisation(ctx)).county, subjectId: subject.accountId, rows: 1 })
-  return toPage(rows)
+  return page
 }

@@ -10,8 +10,10 @@ import {
   type DomainError,
   domainError,
   insert,
-  pageByOffset,
+  listPage,
   type RawBuilder,
+  type RowSource,
+  selectFrom,
   sql,
   validationError,
 } from '#platform'
@@ -39,13 +41,16 @@ export interface StoredRequest extends Omit<PrivacyRequest, 'details' | 'reply'>
 /** SQL: the request `r` is open after its deadline. */
 export const isOverdueSql = sql<boolean>`(r.state = 'OPEN' and r.due_on < platform.today())`
 
-/** @param condition on the request `r`, with any clauses that follow it */
-export const selectRequests = (condition: RawBuilder<unknown>): RawBuilder<StoredRequest> => sql`
-  select r.id, r.account_id, r.kind, r.category, r.state, r.details_sealed, r.reply_sealed, r.created_at, r.due_on, r.closed_at, r.handler_name,
+export const requestRows: RowSource<StoredRequest> = {
+  columns: sql`r.id, r.account_id, r.kind, r.category, r.state, r.details_sealed, r.reply_sealed, r.created_at, r.due_on, r.closed_at, r.handler_name,
     r.outcome, ${isOverdueSql} as is_overdue, a.name as applicant_name, ${placeName(sql`r.node_id`)} as office_name,
     case when r.state = 'OPEN' and a.closed_at is null then a.phone_sealed end as phone_sealed,
-    r.kind = 'CORRECT' and a.closed_at is null and a.subject_id is null as takes_name
-  from privacy.request r join platform.account a on a.id = r.account_id where ${condition}`
+    r.kind = 'CORRECT' and a.closed_at is null and a.subject_id is null as takes_name`,
+  from: sql`privacy.request r join platform.account a on a.id = r.account_id`,
+}
+
+/** @param condition on the request `r`, with any clauses that follow it */
+export const selectRequests = (condition: RawBuilder<unknown>): RawBuilder<StoredRequest> => selectFrom(requestRows, condition)
 
 /** Returns the handler's view, which identifies no case. */
 export function serializeRequest({ secrets }: Keys, stored: StoredRequest): PrivacyRequest {
@@ -135,9 +140,12 @@ export async function listOwnRequests(
   keys: Keys,
   query: QueryOf<typeof listMyPrivacyRequests>,
 ): Promise<ReturnsOf<typeof listMyPrivacyRequests>> {
-  const { clause, toPage } = pageByOffset(query)
-  const rows = await ctx.query(selectRequests(sql`r.account_id = ${ctx.account.id} order by r.created_at desc, r.id ${clause}`))
-  return toPage(await Promise.all(rows.map((row) => serializeOwnRequest(ctx, keys, row))))
+  const page = await listPage(ctx, query, {
+    ...requestRows,
+    where: sql`r.account_id = ${ctx.account.id}`,
+    order: sql`r.created_at desc, r.id`,
+  })
+  return { ...page, items: await Promise.all(page.items.map((row) => serializeOwnRequest(ctx, keys, row))) }
 }
 
 /** @throws DomainError NOT_FOUND, WRONG_STATE */

@@ -13,7 +13,7 @@ import {
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
 import { holds } from '#contract/roles'
-import { type Context, DomainError, onBehalfOf, isId, pageOf, type Services, sql, invalidCursor } from '#platform'
+import { type Context, DomainError, listPage, onBehalfOf, type Services, sql } from '#platform'
 import { getAttachedFiles, list, toVoidedName } from '#procedures'
 import { dayOf } from '#rules'
 import { type Partner, authenticatePartner, renewKeyError } from './partners.ts'
@@ -59,16 +59,14 @@ export async function withAssignedCase<T>(
   })
 }
 
-export async function listAssignedCases(ctx: Context, services: Services, { cursor, limit }: QueryOf<typeof contract.listGivenCases>) {
+export async function listAssignedCases(ctx: Context, services: Services, query: QueryOf<typeof contract.listGivenCases>) {
   const { agencyId } = await authenticateDepartment(ctx, services)
-  if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
-  const rows = await ctx.query(sql<ReturnsOf<typeof contract.listGivenCases>['items'][number] & { key: string }>`
-    select distinct k.id, k.number, k.procedure, k.state, k.entries, k.id::text as key
-    from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-    where t.node_id = ${agencyId} and t.done_on is null and ${isPartnerTask} and ${caseKindSql} = 'service' and ${cursor === undefined ? sql`true` : sql`k.id > ${cursor}`}
-    order by k.id limit ${limit + 1}`)
-  const { items, next } = pageOf(rows, limit)
-  return { items, next: next === null ? null : (items.at(-1)?.id ?? null) }
+  return listPage(ctx, query, {
+    columns: sql<ReturnsOf<typeof contract.listGivenCases>['items'][number]>`distinct k.id, k.number, k.procedure, k.state, k.entries`,
+    from: sql`cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id`,
+    where: sql`t.node_id = ${agencyId} and t.done_on is null and ${isPartnerTask} and ${caseKindSql} = 'service'`,
+    order: [['id', sql`k.id`]],
+  })
 }
 
 export async function serializeAssignedCase(

@@ -13,7 +13,7 @@ import {
 } from '#modules/core/cases'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
-import { afterCursor, type Context, DomainError, onBehalfOf, timestampKey, pageOf, sql, type Services } from '#platform'
+import { type Context, DomainError, listPage, newestFirst, onBehalfOf, type Services, sql } from '#platform'
 import { claimReportFiles, dueAt, type Keys, getReportRow, buildReportTimeline, withMergedText } from '#modules/public-services/reports'
 import { type Partner, authenticatePartner } from './partners.ts'
 
@@ -46,12 +46,14 @@ export async function withAssignedReport<T>(
   })
 }
 
-export async function listAssignedReports(ctx: Context, { cursor, limit }: QueryOf<typeof contract.listGiven>) {
+export async function listAssignedReports(ctx: Context, query: QueryOf<typeof contract.listGiven>) {
   const { agencyId } = await authenticateDepartment(ctx)
-  const rows = await ctx.query(sql<ReturnsOf<typeof contract.listGiven>['items'][number] & { key: string }>`
-    select id, number, state, entries, ${timestampKey(sql`made_at`)} as key from reports.report
-    where unit_id = ${agencyId} and is_open and ${afterCursor(cursor, { at: sql`made_at`, id: sql`id` })} order by made_at desc, id desc limit ${limit + 1}`)
-  return pageOf(rows, limit)
+  return listPage(ctx, query, {
+    columns: sql<ReturnsOf<typeof contract.listGiven>['items'][number]>`id, number, state, entries`,
+    from: sql`reports.report`,
+    where: sql`unit_id = ${agencyId} and is_open`,
+    order: newestFirst(sql`made_at`, sql`id`),
+  })
 }
 
 export async function serializeAssignedReport(

@@ -2,7 +2,7 @@
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/partners'
 import { holds } from '#contract/roles'
-import { addJob, afterCursor, type Context, insert, type Job, timestampKey, type Node, pageOf, sql, type TaskSource } from '#platform'
+import { addJob, type Context, insert, type Job, listPage, newestFirst, type Node, sql, type TaskSource } from '#platform'
 
 export interface Delivery {
   /** The partner's county. */
@@ -34,18 +34,19 @@ export async function putDeliveries(ctx: Context, deliveries: readonly Delivery[
 const belongsToPartner = (node: Node, partnerId: string) =>
   sql`county = ${node.county} and partner_id = (select p.id from partners.partner p where p.id = ${partnerId} and p.agency_id = ${node.id})`
 
-export async function listDeliveries(
+export const listDeliveries = (
   ctx: Context,
   node: Node,
   partnerId: string,
-  { state, cursor, limit }: QueryOf<typeof contract.listDeliveries>,
-) {
-  const rows = await ctx.query(sql<ReturnsOf<typeof contract.listDeliveries>['items'][number] & { key: string }>`
-    select id, type, subject, made_at, state, attempts, failure, status, ${timestampKey(sql`made_at`)} as key from partners.delivery
-    where ${belongsToPartner(node, partnerId)} and ${state === undefined ? sql`true` : sql`state = ${state}`}
-      and ${afterCursor(cursor, { at: sql`made_at`, id: sql`id` })} order by made_at desc, id desc limit ${limit + 1}`)
-  return pageOf(rows, limit)
-}
+  query: QueryOf<typeof contract.listDeliveries>,
+): Promise<ReturnsOf<typeof contract.listDeliveries>> =>
+  listPage(ctx, query, {
+    columns: sql`id, type, subject, made_at, state, attempts, failure, status`,
+    from: sql`partners.delivery`,
+    where: belongsToPartner(node, partnerId),
+    filters: { state: sql`state` },
+    order: newestFirst(sql`made_at`, sql`id`),
+  })
 
 /** Requeues one delivery, or all undelivered ones, for immediate sending. They keep their ids and the attempt count restarts. */
 export async function requeueDeliveries(ctx: Context, node: Node, partnerId: string, id?: string): Promise<{ count: number }> {

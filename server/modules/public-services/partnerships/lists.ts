@@ -4,7 +4,7 @@ import * as contract from '#contract/public-services/partnerships'
 import { holds } from '#contract/roles'
 import { loadListedAnswers } from '#modules/core/cases'
 import { findPlaces, placeName, placesWithin } from '#modules/directory/agencies'
-import { type Context, type Node, pageByOffset, type RawBuilder, type Services, sql, type TableRow } from '#platform'
+import { type Context, listPage, type Node, type RawBuilder, type Services, slicePage, sql, type TableRow } from '#platform'
 import { type Answers, getAttachedFiles, isChosen } from '#procedures'
 import { findProcedure, findRegister } from '#procedures/definitions'
 import { containsText } from '#search'
@@ -59,14 +59,15 @@ function toRow(
 type Selection = Record<'condition' | 'openAt' | 'mayClaim', RawBuilder<unknown>>
 
 async function listRows(ctx: Context, services: Services, { condition, openAt, mayClaim }: Selection, search: Search): Promise<Page> {
-  const { stage, category, q = '', cursor = '0' } = search
-  const { clause, toPage } = pageByOffset(search)
+  const { stage, category, q = '' } = search
   const searchesAnswers = q !== '' || category !== undefined
-  const cases = await ctx.query(sql<CaseRow>`
-    select k.id, k.county, k.procedure, k.version, k.state, k.opened_on, k.late, k.due_on as due, k.received_by,
-      ${placeName(sql`k.received_by`)} as owner_name, ${openAt} as open_at, ${mayClaim} as may_claim
-    from cases.case k where ${condition} and ${stage === undefined ? sql`true` : sql`k.state = any(${statesByStage[stage]}::text[])`}
-    order by k.opened_on desc, k.id ${searchesAnswers ? sql`limit ${contract.maxSearchedCases}` : clause}`)
+  const { items: cases, next } = await listPage(ctx, searchesAnswers ? { limit: contract.maxSearchedCases } : search, {
+    columns: sql<CaseRow>`k.id, k.county, k.procedure, k.version, k.state, k.opened_on, k.late, k.due_on as due, k.received_by,
+      ${placeName(sql`k.received_by`)} as owner_name, ${openAt} as open_at, ${mayClaim} as may_claim`,
+    from: sql`cases.case k`,
+    where: sql`${condition} and ${stage === undefined ? sql`true` : sql`k.state = any(${statesByStage[stage]}::text[])`}`,
+    order: sql`k.opened_on desc, k.id`,
+  })
   const answers = await loadListedAnswers(ctx, services, cases, ['kind', 'terms', 'unit', 'result', 'photos', 'spent'])
   const providerIds = [...answers.values()].flatMap(({ resource }) => (isChosen(resource) ? resource.organisationId : []))
   const providers = new Map((await findPlaces(ctx, [...new Set(providerIds)])).map(({ id, name }) => [id, name]))
@@ -74,7 +75,7 @@ async function listRows(ctx: Context, services: Services, { condition, openAt, m
     .filter(({ id }) => category === undefined || answers.get(id)?.['kind'] === category)
     .map((row) => toRow(row, answers.get(row.id) ?? {}, providers))
     .filter(({ title, communityName, unitName }) => containsText(`${title} ${communityName} ${unitName}`, q))
-  return toPage(searchesAnswers ? rows.slice(Number(cursor)) : rows)
+  return searchesAnswers ? slicePage(rows, search) : { items: rows, next }
 }
 
 const isOnBoard = sql`k.procedure = 'wish' and k.shown_below = ''`

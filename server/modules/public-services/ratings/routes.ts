@@ -4,7 +4,7 @@ import { countSavings, listMySavings, listSavings } from '#contract/public-servi
 import { type Context, handle, preferStandby, type RouteHandler, handleWithSecret, type Services, sql } from '#platform'
 import { getRatingStatistics } from './statistics.ts'
 import { hashOfSecret, saveRating, getRatingView } from './rate.ts'
-import { getSavingsTotals, listMonthlySavings, calculateCaseSavings } from './savings.ts'
+import { getSavingsTotals, listMonthlySavings, listCaseSavings } from './savings.ts'
 import { withRecordAccess } from './ratable.ts'
 
 /**
@@ -56,7 +56,7 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(listSavings, (ctx, { node, query }) => listMonthlySavings(ctx, node, query)),
   handle(listMySavings, (ctx, { params: { caseId } }) =>
     withOwnCase(ctx, caseId, async (caseCtx) => ({
-      items: await calculateCaseSavings(caseCtx, sql`(k.id = ${caseId} or k.about_id = ${caseId})`, maxParts),
+      items: (await listCaseSavings(caseCtx, sql`(k.id = ${caseId} or k.about_id = ${caseId})`, { limit: maxParts })).items,
     })),
   ),
 ]

@@ -6,7 +6,17 @@ import { placesWithin } from '#modules/directory/agencies'
 import { isCountedFor, isDepartment } from '#modules/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { countSavings, listSavings } from '#contract/public-services/savings'
-import { type Context, type MeasureSource, isDay, isId, type Node, type RawBuilder, sql, validationError, invalidCursor } from '#platform'
+import {
+  type Context,
+  listPage,
+  type ListPage,
+  type ListQuery,
+  type MeasureSource,
+  type Node,
+  type RawBuilder,
+  sql,
+  validationError,
+} from '#platform'
 import { findProcedure } from '#procedures/definitions'
 import { addMonths, ruleVersionTable, versionOf, findRuleVersion } from '#rules'
 import { casesClosedSince, loadCounters, type AgencyNode, resolveAgency, listChildAgencies } from './agencies.ts'
@@ -64,15 +74,27 @@ export async function getSavingsTotals(ctx: Context, node: Node, query: QueryOf<
 }
 
 /** Lists the savings of the cases `k` that match `which`, newest first. They are calculated from the case rows, not from the counters. */
-export async function calculateCaseSavings(ctx: Context, which: RawBuilder<unknown>, limit: number): Promise<Saving[]> {
-  const rows = await ctx.query(sql<Omit<Saving, 'words' | 'cost' | 'fen'> & { county: string; procedure: string; version: number }>`
-    select id, number, county, procedure, version, closed_on, trips_before as before, trips_now as now from cases.case k
-    where ${which} and trips_before is not null order by closed_on desc, id desc limit ${limit}`)
-  return rows.map(({ county, procedure, version, ...row }) => {
+export async function listCaseSavings(
+  ctx: Context,
+  which: RawBuilder<unknown>,
+  query: Pick<ListQuery, 'cursor' | 'limit'>,
+): Promise<ListPage<Saving>> {
+  const page = await listPage(ctx, query, {
+    columns: sql<Omit<Saving, 'words' | 'cost' | 'fen'> & { county: string; procedure: string; version: number }>`
+      id, number, county, procedure, version, closed_on, trips_before as before, trips_now as now`,
+    from: sql`cases.case k`,
+    where: sql`${which} and trips_before is not null`,
+    order: [
+      ['day', sql`k.closed_on`, 'desc'],
+      ['id', sql`k.id`, 'desc'],
+    ],
+  })
+  const items = page.items.map(({ county, procedure, version, ...row }) => {
     const cost = costOf(versionOf(ruleId, { on: row.closedOn, at: county }))
     const words = findProcedure(procedure, version)?.words ?? { zh: procedure, en: procedure }
     return { ...row, words, cost, fen: Math.max(0, row.before - row.now) * (cost.fare + cost.time) }
   })
+  return { ...page, items }
 }
 
 /**
@@ -86,11 +108,7 @@ export async function listMonthlySavings(
 ): Promise<ReturnsOf<typeof listSavings>> {
   const { place, month } = await resolveAgency(ctx, node, query)
   if (!canListCases(place)) throw validationError('INVALID', 'query.at', '请先选择县（市、区）。', 'Choose a county first.')
-  const [day, id] = cursor?.split('~') ?? []
-  if (cursor !== undefined && !(isDay(day) && isId(id))) throw invalidCursor()
   const which = sql`k.received_by in (${placesWithin(place)}) and k.closed_on >= ${`${query.fromMonth ?? month}-01`}::date and k.closed_on < ${addMonths(`${month}-01`, 1)}::date
-    and ${isDepartment(node) ? isCountedFor(node) : sql`true`} and ${cursor === undefined ? sql`true` : sql`(k.closed_on, k.id) < (${day}::date, ${id}::uuid)`}`
-  const lines = await calculateCaseSavings(ctx, which, limit + 1)
-  const last = lines.length > limit ? lines[limit - 1] : undefined
-  return { items: lines.slice(0, limit), next: last === undefined ? null : `${last.closedOn}~${last.id}` }
+    and ${isDepartment(node) ? isCountedFor(node) : sql`true`}`
+  return listCaseSavings(ctx, which, { cursor, limit })
 }

@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import { agencyId, findPlaces, successorOf } from '#modules/directory/agencies'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/reports'
-import { type Context, isId, pageBy, type RawBuilder, sql, invalidCursor } from '#platform'
+import { type Context, listPage, newestFirst, type RawBuilder, type RowSource, selectFrom, sql } from '#platform'
 import { metresBetween } from '#procedures'
 import { dayOf } from '#rules'
 import { findGrid } from '#modules/directory/registers'
@@ -40,13 +40,20 @@ export function isShownIn(area: string): RawBuilder<unknown> {
   return sql`r.county = ${area.slice(0, 6)} and ${within}`
 }
 
+type PublicRow = PublicReport & { solved: boolean | null }
+
+const publicRows: RowSource<PublicRow> = { columns: sql`${publicColumns}, r.solved`, from: sql`reports.report r` }
+
+const toPublicReport = ({ solved, ...row }: PublicRow): PublicReport => ({ ...row, stateWords: residentStateLabel({ ...row, solved }) })
+
+/** A generic query plan would read and sort all reports of the county (ADR 0017). */
+const useCustomPlans = sql`set local plan_cache_mode = force_custom_plan`
+
 /** Lists the public reports that match `which`, newest first. */
 export async function readPublic(ctx: Context, which: RawBuilder<unknown>, limit: number, offset = 0): Promise<PublicReport[]> {
-  // A generic query plan would read and sort all reports of the county (ADR 0017).
-  await ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
-  const rows = await ctx.query(sql<PublicReport & { solved: boolean | null }>`
-    select ${publicColumns}, r.solved from reports.report r where ${isPublic} and ${which} order by r.made_at desc, r.id desc limit ${limit} offset ${offset}`)
-  return rows.map(({ solved, ...row }) => ({ ...row, stateWords: residentStateLabel({ ...row, solved }) }))
+  await ctx.query(useCustomPlans)
+  const newest = sql`${isPublic} and ${which} order by r.made_at desc, r.id desc limit ${limit} offset ${offset}`
+  return (await ctx.query(selectFrom(publicRows, newest))).map(toPublicReport)
 }
 
 type PublicFix = Pick<PublicReport, 'id' | 'category' | 'summary' | 'areaName' | 'unitName' | 'madeOn'> & {
@@ -87,25 +94,22 @@ export const findDelisted = (ctx: Context, which: RawBuilder<unknown>): Promise<
 
 export async function listPublic(
   ctx: Context,
-  { area: asked, category, open, cursor, limit }: QueryOf<typeof contract.listPublicReports>,
+  query: QueryOf<typeof contract.listPublicReports>,
 ): Promise<ReturnsOf<typeof contract.listPublicReports>> {
-  if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
-  const area = await resolveAreaCode(ctx, asked)
+  const area = await resolveAreaCode(ctx, query.area)
   const shown = [area, ...(await listPredecessorCodes(ctx, area))].map(isShownIn)
-  const which = [
-    sql`(${sql.join(shown, sql` or `)})`,
-    ...(category === undefined ? [] : [sql`r.category = ${category}`]),
-    ...(open === undefined ? [] : [open === 'true' ? sql`r.is_open` : sql`not r.is_open`]),
-    // The cursor is an id and not a timestamp, because the exact time could identify the reporter.
-    ...(cursor === undefined
-      ? []
-      : [
-          sql`(r.made_at, r.id) < ((select made_at from reports.report where county = ${area.slice(0, 6)} and id = ${cursor}), ${cursor}::uuid)`,
-        ]),
-  ]
   const [station] = await findPlaces(ctx, [agencyId(area)])
   const stationId = station === undefined ? agencyId(area) : (await successorOf(ctx, station)).id
-  return { ...pageBy(await readPublic(ctx, sql.join(which, sql` and `), limit + 1), limit, ({ id }) => id), stationId }
+  await ctx.query(useCustomPlans)
+  const { items, next } = await listPage(ctx, query, {
+    ...publicRows,
+    where: sql`${isPublic} and (${sql.join(shown, sql` or `)})`,
+    filters: { category: sql`r.category`, open: (open) => (open === 'true' ? sql`r.is_open` : sql`not r.is_open`) },
+    order: newestFirst(sql`r.made_at`, sql`r.id`),
+    // The cursor is an id and not a timestamp, because the exact time could identify the reporter.
+    cursorRow: (id) => sql`reports.report r where r.county = ${area.slice(0, 6)} and r.id = ${id}`,
+  })
+  return { items: items.map(toPublicReport), next, stationId }
 }
 
 export async function getNearbyReports(

@@ -3,7 +3,6 @@ import type { z } from 'zod'
 import { toPinyin } from '#modules/directory/areas'
 import type { QueryOf } from '#contract/operation'
 import type { ItemRow, listItems } from '#contract/public-services/services'
-import { invalidCursor } from '#platform'
 import { type SearchKeys, buildSearchKeys, searchByKeys } from '#procedures'
 import { itemsOn, lifeEventsOn, getItemVersions } from '#procedures/definitions'
 import { type Item, type LifeEvent, procedureCodeOf } from '#procedures/services'
@@ -103,14 +102,4 @@ export function searchCatalogue(rows: readonly Row[], { q, category, type, level
   const ranked = searchByKeys(wanted, q, (row) => findables.get(row) ?? findableOf(row))
   const found = [...new Set([...ranked, ...wanted.filter(({ name }) => containsText(name.zh, q))])]
   return [...found.filter(({ example }) => !example), ...found.filter(({ example }) => example)]
-}
-
-/** Returns one page of rows. @throws DomainError INVALID for a malformed cursor */
-export function paginateRows<One>(
-  rows: readonly One[],
-  { cursor = '0', limit }: Pick<Query, 'cursor' | 'limit'>,
-): { items: One[]; next: string | null } {
-  if (!/^\d{1,6}$/.test(cursor)) throw invalidCursor()
-  const end = Number(cursor) + limit
-  return { items: rows.slice(Number(cursor), end), next: end < rows.length ? String(end) : null }
 }

@@ -5,13 +5,13 @@ import * as past from '#contract/public-services/pastCases'
 import * as contract from '#contract/public-services/services'
 import * as standards from '#contract/public-services/standards'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import { done, handle, type RouteHandler, handleAuditedRead, type Services } from '#platform'
+import { done, handle, handleAuditedRead, type RouteHandler, type Services, slicePage } from '#platform'
 import { findItem } from '#procedures/definitions'
 import { dayOf } from '#rules'
 import { putAmendment, tryAmendment } from './amend.ts'
 import { getServiceReadiness, listDirectory } from './directory.ts'
 import { confirmCatalogue, putItem } from './editItems.ts'
-import { paginateRows, listUpcomingRows, listCatalogueRows, searchCatalogue } from './find.ts'
+import { listUpcomingRows, listCatalogueRows, searchCatalogue } from './find.ts'
 import { getGuide } from './guide.ts'
 import { listPastSheets, putPastCases, undoPastSheet } from './pastCases.ts'
 import { loadItemRecord } from './record.ts'
@@ -25,7 +25,7 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listItems, async (ctx, { query }) => {
     const today = dayOf(ctx.now)
     const found = searchCatalogue([...(query.view === 'all' ? listUpcomingRows(today) : []), ...listCatalogueRows(today, false)], query)
-    const { items, next } = paginateRows(found, query)
+    const { items, next } = slicePage(found, query)
     const isCatalogueConfirmed = await wasCatalogueConfirmed(ctx, today)
     return {
       items: items.map((row) => ({ ...row, isConfirmed: isGuideConfirmed(findServices(row.code) ?? [], isCatalogueConfirmed) })),
@@ -36,7 +36,7 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.getItem, (ctx, { params, query }) => getGuide(ctx, params.code, query, services.demo)),
   handle(contract.listItemForms, async (ctx, { query }) => {
     const isCatalogueConfirmed = await wasCatalogueConfirmed(ctx, dayOf(ctx.now))
-    const { items, next } = paginateRows(searchCatalogue(listCatalogueRows(dayOf(ctx.now), false), { view: 'offered' }), query)
+    const { items, next } = slicePage(searchCatalogue(listCatalogueRows(dayOf(ctx.now), false), { view: 'offered' }), query)
     return {
       items: items.map(({ code, version, spelt }) => ({
         ...getProcedureGuide(code, version),

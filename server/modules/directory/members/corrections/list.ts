@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import { correctMemberChange, type listMemberChanges, type MemberChange } from '#contract/directory/memberChanges'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { nameOf } from '#modules/directory/organisations'
-import { type Context, hashOfMatter, listPendingMatters, type Node, pageByOffset, Scope, sql } from '#platform'
+import { type Context, hashOfMatter, listPage, listPendingMatters, type Node, Scope, sql } from '#platform'
 import { dayOfMoment } from '../rows.ts'
 import { matterOf } from './changes.ts'
 import { hasOwnDay } from './plan.ts'
@@ -16,9 +16,9 @@ const sharedColumns = sql`county, id, member_id, organisation_id, kind, on_day, 
 export async function listChanges(
   ctx: Context,
   { id, county, path }: Node,
-  { q, memberId, changeId, ...paging }: QueryOf<typeof listMemberChanges>,
+  query: QueryOf<typeof listMemberChanges>,
 ): Promise<ReturnsOf<typeof listMemberChanges>> {
-  const { clause, toPage } = pageByOffset(paging)
+  const { q, memberId, changeId } = query
   const wantedId =
     changeId === undefined
       ? memberId
@@ -30,24 +30,25 @@ export async function listChanges(
           select id from members.member where county = ${county} and organisation_id = ${id} and membership in ('SUSPENDED', 'TERMINATED'))))`
       : sql`member_id = (select id from members.member where county = ${county} and id = ${wantedId} and ${new Scope(path).covers(sql`path`)})`
   const isWanted = sql`county = ${county} and ${isListed}`
-  const rows = await ctx.query(sql<Row>`
-    select c.id, c.member_id, m.name, c.kind, c.on_day as "on", c.entered_on, c.paper, c.other_id, ${nameOf(sql`c.other_id`)} as other_name,
-      ${dayOfMoment('c.recorded_at')} as recorded_on, c.recorded_at::text, c.voided
-    from (
+  const { items: rows, next } = await listPage(ctx, query, {
+    columns: sql<Row>`c.id, c.member_id, m.name, c.kind, c.on_day as "on", c.entered_on, c.paper, c.other_id, ${nameOf(sql`c.other_id`)} as other_name,
+      ${dayOfMoment('c.recorded_at')} as recorded_on, c.recorded_at::text, c.voided`,
+    from: sql`(
       select ${sharedColumns}, entered_on, null::jsonb as voided, null::timestamptz as voided_at from members.change where ${isWanted}
       union all
       select ${sharedColumns}, null,
         jsonb_build_object('on', ${dayOfMoment('voided_at')}, 'byName', by_name, 'reason', reason, 'amendedTo', amended_to), voided_at
       from members.voided_change where ${isWanted}) c,
-      members.name_in_ledger(c.county, c.member_id, c.organisation_id) m(name)
-    where strpos(m.name, ${q}) > 0 order by c.place desc, c.voided_at desc ${clause}`)
+      members.name_in_ledger(c.county, c.member_id, c.organisation_id) m(name)`,
+    where: sql`strpos(m.name, ${q}) > 0`,
+    order: sql`c.place desc, c.voided_at desc, c.id`,
+  })
   const hashOf = (row: Row) => hashOfMatter(correctMemberChange, matterOf(row))
   const pending = await listPendingMatters(ctx, rows.map(hashOf))
-  return toPage(
-    rows.map((row) => {
-      const { otherId: _otherId, recordedAt: _recordedAt, ...change } = row
-      const counts = row.voided === null
-      return { ...change, canAmend: counts && hasOwnDay(row), awaitsApproval: counts && pending.has(hashOf(row).toString('hex')) }
-    }),
-  )
+  const items = rows.map((row) => {
+    const { otherId: _otherId, recordedAt: _recordedAt, ...change } = row
+    const counts = row.voided === null
+    return { ...change, canAmend: counts && hasOwnDay(row), awaitsApproval: counts && pending.has(hashOf(row).toString('hex')) }
+  })
+  return { items, next }
 }

@@ -13,13 +13,12 @@ import { isRevokedEnrolment } from '#modules/party-life/study'
 import {
   type Context,
   domainError,
-  invalidCursor,
-  isDay,
-  isId,
+  listPage,
   type LocalizedText,
   type Node,
-  pageBy,
   type RawBuilder,
+  type RowSource,
+  selectFrom,
   type Services,
   sql,
 } from '#platform'
@@ -80,12 +79,15 @@ const countCredited = (states: readonly string[]) => countEnrolments(states, sql
 
 type ClassRow = Omit<TrainingClass, keyof Schedule | 'stateName'> & { county: string; procedure: string; version: number; openedOn: string }
 
-/** SQL: the rows of the classes `k` that meet a condition, without what is encrypted. */
-export const selectClasses = (condition: RawBuilder<unknown>): RawBuilder<ClassRow> => sql<ClassRow>`
-  select k.id, k.county, k.procedure, k.version, k.opened_on, k.state, k.received_by as organisation_id, ${nameOf(sql`k.received_by`)} as organisation_name,
+const classRows: RowSource<ClassRow> = {
+  columns: sql`k.id, k.county, k.procedure, k.version, k.opened_on, k.state, k.received_by as organisation_id, ${nameOf(sql`k.received_by`)} as organisation_name,
     ${countEnrolments(admittedStates)} as admitted_count, ${countEnrolments(waitingStates)} as waiting_count,
-    ${countCredited(attendedStates)} as attended_count, ${countCredited(['GRADUATED'])} as graduated_count
-  from cases.case k where ${condition}`
+    ${countCredited(attendedStates)} as attended_count, ${countCredited(['GRADUATED'])} as graduated_count`,
+  from: sql`cases.case k`,
+}
+
+/** SQL: the rows of the classes `k` that meet a condition, without what is encrypted. */
+export const selectClasses = (condition: RawBuilder<unknown>): RawBuilder<ClassRow> => selectFrom(classRows, condition)
 
 export function serializeClass(
   { county: _county, procedure, version: _version, openedOn: _openedOn, ...row }: ClassRow,
@@ -116,17 +118,17 @@ async function loadClassPage(
   ctx: Context,
   keys: Keys,
   node: Node,
-  { cursor, limit, own, state }: QueryOf<typeof listClassesOperation>,
+  query: QueryOf<typeof listClassesOperation>,
 ): Promise<ReturnsOf<typeof listClassesOperation>> {
-  const [day, id] = cursor?.split('~') ?? []
-  if (cursor !== undefined && !(isDay(day) && isId(id))) throw invalidCursor()
-  const rows = await ctx.query(
-    selectClasses(sql`${isVisibleFrom(node)} and (${own === undefined} or k.received_by = ${node.id})
-      and ${state === undefined ? sql`true` : sql`k.state = ${state}`}
-      and ${cursor === undefined ? sql`true` : sql`(k.opened_on, k.id) < (${day}::date, ${id}::uuid)`}
-      order by k.opened_on desc, k.id desc limit ${limit + 1}`),
-  )
-  const { items, next } = pageBy(rows, limit, (last) => `${last.openedOn}~${last.id}`)
+  const { items, next } = await listPage(ctx, query, {
+    ...classRows,
+    where: isVisibleFrom(node),
+    filters: { own: () => sql`k.received_by = ${node.id}`, state: sql`k.state` },
+    order: [
+      ['day', sql`k.opened_on`, 'desc'],
+      ['id', sql`k.id`, 'desc'],
+    ],
+  })
   const answers = await loadListedAnswers(ctx, keys, items)
   return { items: items.flatMap((row) => (answers.has(row.id) ? serializeClass(row, answers.get(row.id) ?? {}) : [])), next }
 }

@@ -3,7 +3,7 @@ import type * as contract from '#contract/education/planning'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { isOnRoster } from '#modules/directory/members'
 import { nameOf, organisationDisplayOrder, selectOwnAndSuperiorIds } from '#modules/directory/organisations'
-import { type Context, type Node, pageByOffset, Scope, sql } from '#platform'
+import { type Context, listPage, type Node, Scope, sql } from '#platform'
 import { listPlanItems } from './plan.ts'
 
 type Year = ReturnsOf<typeof contract.getTrainingYear>
@@ -32,19 +32,14 @@ export async function getTrainingYear(ctx: Context, node: Node, year: string): P
 }
 
 /** The cursor is the number of rows before the page. */
-export async function listNeeds(
-  ctx: Context,
-  node: Node,
-  year: string,
-  { kind, cursor, limit }: QueryOf<typeof contract.listNeeds>,
-): Promise<Needs> {
-  const { clause, toPage } = pageByOffset({ cursor, limit })
-  const rows = await ctx.query(sql<Needs['items'][number]>`
-    select m.id, m.name, ${nameOf(sql`m.organisation_id`)} as organisation_name, n.missing_tenths / 10::float as missing_hours, n.due_on
-    from ${currentNeeds}
-    where n.year = ${year} and n.kind = ${kind} and ${new Scope(node.path).covers(sql`n.path`)}
-    order by n.path, m.pinyin, m.id ${clause}`)
-  const { items, next } = toPage(rows)
+export async function listNeeds(ctx: Context, node: Node, year: string, query: QueryOf<typeof contract.listNeeds>): Promise<Needs> {
+  const { items, next } = await listPage(ctx, query, {
+    columns: sql<Needs['items'][number]>`
+      m.id, m.name, ${nameOf(sql`m.organisation_id`)} as organisation_name, n.missing_tenths / 10::float as missing_hours, n.due_on`,
+    from: currentNeeds,
+    where: sql`n.year = ${year} and n.kind = ${query.kind} and ${new Scope(node.path).covers(sql`n.path`)}`,
+    order: sql`n.path, m.pinyin, m.id`,
+  })
   ctx.audit({ operation: 'training.listNeeds', county: node.county, subjectId: node.id, rows: items.length })
   return { items, next }
 }

@@ -3,18 +3,7 @@ import type { z } from 'zod'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/portal/postBatches'
 import { holds } from '#contract/roles'
-import {
-  afterCursor,
-  containsNormalized,
-  type Context,
-  invalidCursor,
-  isContributorSql,
-  pageBy,
-  pageOf,
-  type Services,
-  sql,
-  timestampKey,
-} from '#platform'
+import { type Context, isContributorSql, listPage, type ListPage, newestFirst, type Services, sql } from '#platform'
 import { maskPhone } from '#rules'
 import { roleNameAt } from '../posts.ts'
 import { getBatchNode, isInScope, listApprovers } from './approvers.ts'
@@ -50,34 +39,39 @@ const batchColumns = (ctx: Context) => sql`
 export const getBatch = (ctx: Context, id: string): Promise<Batch> =>
   ctx.get(sql<Batch>`select ${batchColumns(ctx)} from identity.post_batch b where b.id = ${id} and ${isInScope(ctx)}`)
 
-export async function listBatches(ctx: Context, { q, state, cursor, limit }: QueryOf<typeof contract.listPostBatches>) {
-  const rows = await ctx.query(sql<Batch & { key: string }>`
-    select ${batchColumns(ctx)}, ${timestampKey(sql`b.created_at`)} as key from identity.post_batch b
-    where ${isInScope(ctx)} and ${afterCursor(cursor, { at: sql`b.created_at`, id: sql`b.id` })}
-      and ${state === undefined ? sql`true` : sql`b.state = ${state}`}
-      and ${q === undefined ? sql`true` : sql`(strpos(concat_ws(' ', b.title, b.proposer_name, ${nodeName('b')}), ${q}) > 0 or ${containsNormalized(sql`b.title`, q)})`}
-    order by b.created_at desc, b.id desc limit ${limit + 1}`)
-  return pageOf(rows, limit)
-}
+export const listBatches = (ctx: Context, query: QueryOf<typeof contract.listPostBatches>): Promise<ListPage<Batch>> =>
+  listPage(ctx, query, {
+    columns: sql`${batchColumns(ctx)}`,
+    from: sql`identity.post_batch b`,
+    where: isInScope(ctx),
+    filters: { state: sql`b.state` },
+    search: [sql`b.title`, sql`b.proposer_name`, nodeName('b')],
+    order: newestFirst(sql`b.created_at`, sql`b.id`),
+    sorts: { title: ['text', sql`b.title`], proposerName: ['text', sql`b.proposer_name`], createdAt: ['moment', sql`b.created_at`] },
+  })
 
 /** @throws DomainError NOT_FOUND */
 export async function listProposals(
   ctx: Context,
   { secrets, hierarchy, identity }: Services,
-  { batchId, q, state, cursor = '0', limit }: QueryOf<typeof contract.listPostProposals>,
+  query: QueryOf<typeof contract.listPostProposals>,
 ): Promise<ReturnsOf<typeof contract.listPostProposals>> {
-  if (!/^\d{1,9}$/.test(cursor)) throw invalidCursor()
+  const { batchId } = query
   const batch = await getBatch(ctx, batchId)
   const stored = await ctx.get(sql<{ nodeId: string; proposerId: string }>`
     select node_id, proposer_id from identity.post_batch where id = ${batchId}`)
   const batchNode = await getBatchNode(ctx, stored)
   type Row = Pick<Proposal, 'id' | 'name' | 'role' | 'state' | 'problem' | 'isVerified'>
-  const rows = await ctx.query(sql<Row & { position: number; nodeId: string; memberId: string | null; phoneSealed: Buffer }>`
-    select p.id, p.position, p.name, p.role, p.state, p.problem, p.node_id, p.member_id, p.is_verified, p.phone_sealed from identity.post_proposal p
-    where p.batch_id = ${batchId} and p.position > ${Number(cursor)} and ${state === undefined ? sql`true` : sql`p.state = ${state}`}
-      and ${q === undefined ? sql`true` : sql`strpos(concat_ws(' ', p.name, ${nodeName('p')}), ${q}) > 0`}
-    order by p.position limit ${limit + 1}`)
-  const { items, next } = pageBy(rows, limit, ({ position }) => String(position))
+  const { items, ...page } = await listPage(ctx, query, {
+    columns: sql<Row & { nodeId: string; memberId: string | null; phoneSealed: Buffer }>`
+      p.id, p.name, p.role, p.state, p.problem, p.node_id, p.member_id, p.is_verified, p.phone_sealed`,
+    from: sql`identity.post_proposal p`,
+    where: sql`p.batch_id = ${batchId}`,
+    filters: { state: sql`p.state` },
+    search: [sql`p.name`, nodeName('p')],
+    order: [['integer', sql`p.position`]],
+    sorts: { name: ['text', sql`p.name`], organisationName: ['text', nodeName('p')] },
+  })
   const nodes = await hierarchy.findAll(ctx, new Set(items.map(({ nodeId }) => nodeId)))
   const ownPhone = await identity.phoneOf(ctx, ctx.account.id)
   const approvers = batch.state === 'PENDING' ? await listApprovers(ctx, batchNode, stored.proposerId) : []
@@ -85,8 +79,8 @@ export async function listProposals(
   return {
     batch,
     approverNames: approvers.map(({ name }) => name),
-    next,
-    items: items.map(({ position: _position, nodeId, memberId, phoneSealed, ...row }) => {
+    ...page,
+    items: items.map(({ nodeId, memberId, phoneSealed, ...row }) => {
       const node = nodes.get(nodeId)
       const phone = secrets.open(phoneSealed)
       return {

@@ -5,7 +5,6 @@ import * as contract from '#contract/portal/signInPolicy'
 import { apart, isOffice, type Role, roles } from '#contract/roles'
 import {
   auditWithAddress,
-  containsNormalized,
   type Context,
   domainError,
   DomainError,
@@ -17,7 +16,7 @@ import {
   isLastApproverAccount,
   isStaffPostSql,
   lastUsedOnSql,
-  pageByOffset,
+  listPage,
   type RawBuilder,
   requireApproval,
   resetFactors,
@@ -58,32 +57,32 @@ async function listAccounts(
   { hierarchy, secrets }: Services,
   query: QueryOf<typeof contract.listStaffAccounts>,
 ): Promise<ReturnsOf<typeof contract.listStaffAccounts>> {
-  const { clause, toPage } = pageByOffset(query)
-  const filter = { all: sql`true`, suspended: sql`a.suspended_at is not null`, unenrolled: sql`not ${hasSecondFactorSql}` }[
-    query.only ?? 'all'
-  ]
-  const rows = await ctx.query(sql<AccountRow>`
-    select a.id, a.name, a.phone_sealed, ${hasSecondFactorSql} as is_enrolled, ${lastUsedOnSql} as last_used_on, a.suspended_at,
-      a.suspension_cause as cause, coalesce(a.suspension_reason, '') as reason
-    from platform.account a where ${isListedAccountSql(ctx)} and ${filter} and ${containsNormalized(sql`a.name`, query.q ?? '')}
-    order by a.name, a.id ${clause}`)
+  const subsets = { suspended: sql`a.suspended_at is not null`, unenrolled: sql`not ${hasSecondFactorSql}` }
+  const { items: rows, ...page } = await listPage(ctx, query, {
+    columns: sql<AccountRow>`a.id, a.name, a.phone_sealed, ${hasSecondFactorSql} as is_enrolled, ${lastUsedOnSql} as last_used_on, a.suspended_at,
+      a.suspension_cause as cause, coalesce(a.suspension_reason, '') as reason`,
+    from: sql`platform.account a`,
+    where: isListedAccountSql(ctx),
+    filters: { only: (only) => subsets[only] },
+    search: [sql`a.name`],
+    order: sql`a.name, a.id`,
+  })
   const posts = await ctx.query(sql<{ accountId: string; role: Role; nodeId: string }>`
     select p.account_id, p.role, p.node_id from platform.post p
     where p.account_id = any(${rows.map(({ id }) => id)}::uuid[]) and ${isStaffPostInScopeSql(ctx)} order by p.granted_at, p.id`)
   const nodes = await hierarchy.findAll(ctx, new Set(posts.map(({ nodeId }) => nodeId)))
-  return toPage(
-    rows.map(({ id, name, phoneSealed, isEnrolled, lastUsedOn, suspendedAt, cause, reason }) => ({
-      id,
-      name,
-      phone: maskPhone(secrets.open(phoneSealed)),
-      posts: posts
-        .filter(({ accountId }) => accountId === id)
-        .map(({ role, nodeId }) => ({ role, organisationName: nodes.get(nodeId)?.name ?? '' })),
-      hasSecondFactor: isEnrolled,
-      lastUsedOn,
-      suspension: suspendedAt === null ? null : { at: suspendedAt, cause, reason },
-    })),
-  )
+  const items = rows.map(({ id, name, phoneSealed, isEnrolled, lastUsedOn, suspendedAt, cause, reason }) => ({
+    id,
+    name,
+    phone: maskPhone(secrets.open(phoneSealed)),
+    posts: posts
+      .filter(({ accountId }) => accountId === id)
+      .map(({ role, nodeId }) => ({ role, organisationName: nodes.get(nodeId)?.name ?? '' })),
+    hasSecondFactor: isEnrolled,
+    lastUsedOn,
+    suspension: suspendedAt === null ? null : { at: suspendedAt, cause, reason },
+  }))
+  return { ...page, items }
 }
 
 /** Gets another person's account whose staff posts are all in the caller's scope. @throws DomainError NOT_FOUND, SAME_PERSON, ASK_SUPERIOR */

@@ -3,10 +3,9 @@ import { areaCodePrefix } from '#modules/directory/areas'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { StandardKind } from '#contract/public-services/standardKinds'
 import { type listStandards as operation, type StandardInput, standardStates } from '#contract/public-services/standards'
-import { type Context, DomainError, hashOf, type Node, sql, uuidFromHash, versionOf } from '#platform'
+import { type Context, DomainError, hashOf, type Node, slicePage, sql, uuidFromHash, versionOf } from '#platform'
 import { findSharedSource, hasExpired, listExpectedKinds, procedureCodeOf, resolveStandards, type Service } from '#procedures/services'
 import { dayOf } from '#rules'
-import { paginateRows } from '../find.ts'
 import { coversArea, coversStandard, findStandardScope, type StandardScope } from './scope.ts'
 import { standardValues } from './write.ts'
 
@@ -83,5 +82,5 @@ export async function listStandards(
     .filter(({ name, areaName }) => `${name.zh} ${name.en} ${areaName}`.toLowerCase().includes(q.toLowerCase()))
     .toSorted((a, b) => rank(a) - rank(b))
   const services = scope.mayEnter ? [...scope.services].map(([code, { name }]) => ({ code, name })) : []
-  return { ...paginateRows(rows, paging), total: rows.length, services }
+  return { ...slicePage(rows, paging), total: rows.length, services }
 }
