@@ -74,6 +74,11 @@ export interface PageSource {
   input: { query?: object }
 }
 
+interface PagedReadOptions extends Omit<ReadOptions, 'keep'> {
+  /** Whether the rows of the previous input stay visible while those of this one load. */
+  keepsRowsOf?: (before: PageSource['input']) => boolean
+}
+
 /** All pages loaded so far, and their rows in one list. */
 export interface Pages<Answer> {
   pages: Answer[]
@@ -86,16 +91,14 @@ export const fetchPage = ({ operation, input }: PageSource, cursor: string | und
   call(operation, { ...input, query: { ...input.query, cursor } } as Input<Operation>, signal)
 
 /** Loads a paged operation. Returns the rows so far and `fetchNextPage`. Leave the cursor out of `input`. */
-export function usePagedOperation<O extends Operation>(
-  operation: O,
-  input: Input<O>,
-  options: Pick<ReadOptions, 'enabled' | 'refetchInterval' | 'staleTime'> = {},
-) {
+export function usePagedOperation<O extends Operation>(operation: O, input: Input<O>, { keepsRowsOf, ...options }: PagedReadOptions = {}) {
   const source = { operation, input } as PageSource
   return useInfiniteQuery<ReturnsOf<O>, Problem, Pages<ReturnsOf<O>>, unknown[], string | undefined>({
     queryKey: [operation.id, 'pages', input],
     queryFn: ({ pageParam, signal }) => fetchPage(source, pageParam, signal) as Promise<ReturnsOf<O>>,
     initialPageParam: undefined,
+    placeholderData: (before, query) =>
+      query?.queryKey[0] === operation.id && keepsRowsOf?.(query.queryKey[2] as object) ? before : undefined,
     getNextPageParam: (last) => (last as Page).next ?? undefined,
     select: ({ pages }) => ({ pages, items: pages.flatMap((page) => (page as Page).items) as Pages<ReturnsOf<O>>['items'], source }),
     ...options,

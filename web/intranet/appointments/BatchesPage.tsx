@@ -9,13 +9,14 @@ import { DataTable } from '../../console/ui/list/DataTable.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
 import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
+import { useList } from '../../console/ui/list/useList.ts'
 import { usePermission } from '../../console/ui/permissions.ts'
 import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { formatDateTime } from '../../shared/dates.ts'
 import { useFileDownload } from '../../shared/download.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
-import { useOperation, usePagedOperation } from '../../shared/query.ts'
+import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Watermark } from '../rights/Watermark.tsx'
 import { BatchStepForm } from './BatchStepForm.tsx'
@@ -27,7 +28,7 @@ export function BatchesPage() {
   const language = useLanguage()
   const organisationId = useSession().post?.organisationId ?? ''
   const filters = useFilters({ q: { type: 'text', label: t('batches.name') } })
-  const request = usePagedOperation(listBatches, { params: { organisationId }, query: filters.chosen })
+  const request = useList(listBatches, { params: { organisationId }, query: filters.chosen })
   return (
     <ListPage
       label={t('batches.title')}

@@ -5,12 +5,12 @@ import { statusOf } from '../../../shared/administration/announcements/received.
 import { formatDateTime, formatMonthDay } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { newIdFor } from '../../ui/field/draft.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { AnnouncementForm } from './AnnouncementForm.tsx'
 import { ReceivedDetail } from './ReceivedDetail.tsx'
@@ -69,7 +69,7 @@ function ReceivedList(): ReactElement {
   const language = useLanguage()
   const parts = useListParts()
   const filters = useFilters({ ...parts.filters, unsigned: { type: 'yes', is: 'true', label: t('announcements.onlyUnsigned') } })
-  const request = usePagedOperation(listReceivedAnnouncements, { query: { q: filters.chosen.q, unsigned: filters.chosen.unsigned } })
+  const request = useList(listReceivedAnnouncements, { query: { q: filters.chosen.q, unsigned: filters.chosen.unsigned } })
   return (
     <ListPage
       {...parts.props}
@@ -79,7 +79,7 @@ function ReceivedList(): ReactElement {
       idOf={(row) => `${row.id}_${row.organisationId}`}
       columns={[
         { key: 'title', title: t('announcements.title'), namesRow: true, cell: (row) => row.title },
-        { key: 'issuer', title: t('announcements.issuer'), cell: (row) => row.issuerName },
+        { key: 'issuerName', title: t('announcements.issuer'), cell: (row) => row.issuerName },
         { key: 'recipient', title: t('announcements.recipient'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         { key: 'sendAt', title: t('announcements.sendAt'), cell: (row) => formatDateTime(row.receivedAt, language) },
         { key: 'dueOn', title: t('announcements.dueOn'), cell: ({ dueOn }) => (dueOn === null ? '—' : formatMonthDay(dueOn, language)) },
@@ -106,7 +106,7 @@ function SentList(): ReactElement {
     ...parts.filters,
     state: { type: 'one of', label: t('announcements.state'), none: t('announcements.allStates'), options: announcementStates },
   })
-  const request = usePagedOperation(listSentAnnouncements, { query: { q: filters.chosen.q, state: filters.chosen.state, limit: 20 } })
+  const request = useList(listSentAnnouncements, { query: { q: filters.chosen.q, state: filters.chosen.state, limit: 20 } })
   return (
     <ListPage
       {...parts.props}

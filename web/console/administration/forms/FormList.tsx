@@ -6,12 +6,12 @@ import { formStates, listForms } from '#contract/administration/forms'
 import { type FormDesign, listFormTemplates } from '#procedures'
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { audienceOf } from '../../ui/audience.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { designerPath, resultsPath, useCreateForm } from './officeForm.ts'
 import { FormStateBadge } from './StateBadges.tsx'
 
@@ -23,7 +23,7 @@ export function FormList(): ReactElement {
     q: { type: 'text', label: t('officeForms.search') },
     state: { type: 'one of', label: t('formDesigner.state'), none: t('formDesigner.anyState'), options: formStates },
   })
-  const request = usePagedOperation(listForms, { params: { organisationId }, query: filters.chosen })
+  const request = useList(listForms, { params: { organisationId }, query: filters.chosen })
   return (
     <ListPage
       label={t('officeForms.views.manage')}

@@ -14,12 +14,13 @@ import {
 import { DocumentView } from '../../../shared/administration/knowledge/DocumentView.tsx'
 import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { DocumentForm } from './DocumentForm.tsx'
@@ -34,7 +35,7 @@ export function DocumentList({ kind, tabs }: { kind: KnowledgeRow['kind']; tabs:
     q: { type: 'text', label: t('knowledge.search') },
     state: { type: 'one of', label: t('knowledge.state'), none: t('knowledge.allStates'), options: knowledgeStates },
   })
-  const request = usePagedOperation(listKnowledgeDocuments, { query: { ...filters.chosen, kind } })
+  const request = useList(listKnowledgeDocuments, { query: { ...filters.chosen, kind } })
   const create = t(`knowledge.create.${kind}`)
   return (
     <ListPage<KnowledgeRow, 'open' | 'new' | 'article'>
@@ -49,10 +50,15 @@ export function DocumentList({ kind, tabs }: { kind: KnowledgeRow['kind']; tabs:
         { key: 'title', title: t(`knowledge.title.${kind}`), namesRow: true, cell: (row) => row.title },
         ...(kind === 'ANSWER'
           ? []
-          : [{ key: 'number', title: t('knowledge.documentNo'), hideWhenNarrow: true, cell: (row: KnowledgeRow) => row.documentNo }]),
+          : [{ key: 'documentNo', title: t('knowledge.documentNo'), hideWhenNarrow: true, cell: (row: KnowledgeRow) => row.documentNo }]),
         { key: 'issuer', title: t('knowledge.issuer'), hideWhenNarrow: true, cell: (row) => row.issuerName },
         { key: 'audience', title: t('knowledge.audience'), hideWhenNarrow: true, cell: (row) => t(knowledgeAudiences.words[row.audience]) },
-        { key: 'from', title: t('knowledge.effectiveFrom'), hideWhenNarrow: true, cell: (row) => formatDate(row.effectiveFrom, language) },
+        {
+          key: 'effectiveFrom',
+          title: t('knowledge.effectiveFrom'),
+          hideWhenNarrow: true,
+          cell: (row) => formatDate(row.effectiveFrom, language),
+        },
         {
           key: 'state',
           title: t('knowledge.state'),

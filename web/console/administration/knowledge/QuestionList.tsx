@@ -16,18 +16,19 @@ import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAction, usePagedOperation } from '../../../shared/query.ts'
+import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { useToast } from '../../ui/toast.tsx'
 
 export function QuestionList({ box, tabs }: { box: 'received' | 'asked'; tabs: ReactElement }): ReactElement {
   const t = useT()
   const language = useLanguage()
-  const request = usePagedOperation(box === 'asked' ? listAskedQuestions : listReceivedQuestions, { query: {} })
+  const request = useList(box === 'asked' ? listAskedQuestions : listReceivedQuestions, { query: {} })
   const askPane = (text: string) => ({ title: t('knowledge.ask'), body: <AskForm text={text} /> })
   function questionPane(id: string) {
     const question = request.data?.items.find((each) => each.id === id)
@@ -50,7 +51,7 @@ export function QuestionList({ box, tabs }: { box: 'received' | 'asked'; tabs: R
       adds={{ words: t('knowledge.ask') }}
       columns={[
         { key: 'text', title: t('knowledge.title.ANSWER'), namesRow: true, cell: (row) => row.text },
-        { key: 'asker', title: t('knowledge.asker'), hideWhenNarrow: true, cell: (row) => row.askerName },
+        { key: 'askerName', title: t('knowledge.asker'), hideWhenNarrow: true, cell: (row) => row.askerName },
         { key: 'office', title: t('knowledge.office'), hideWhenNarrow: true, cell: (row) => placeName(row.officeName) },
         { key: 'askedAt', title: t('knowledge.askedAt'), hideWhenNarrow: true, cell: (row) => formatDateTime(row.askedAt, language) },
         {

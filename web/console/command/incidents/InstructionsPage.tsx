@@ -6,10 +6,10 @@ import { InstructionList } from '../../../shared/command/incidents/Instructions.
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { usePagedOperation } from '../../../shared/query.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useList } from '../../ui/list/useList.ts'
 
 const tones = { OPEN: 'wait', REPLIED: 'ok', WITHDRAWN: 'calm' } as const
 
@@ -21,7 +21,7 @@ export function InstructionsPage(): ReactElement {
     box: { type: 'one of', label: t('incidents.view'), options: instructionBoxes, none: all },
     state: { type: 'one of', label: t('incidents.state'), options: instructionStates, none: all },
   })
-  const request = usePagedOperation(listInstructions, { query: filters.chosen }, liveUpdates)
+  const request = useList(listInstructions, { query: filters.chosen }, liveUpdates)
   return (
     <ListPage
       label={t('incidents.instruction.list')}
@@ -30,7 +30,7 @@ export function InstructionsPage(): ReactElement {
       empty={t('incidents.instruction.empty')}
       columns={[
         { key: 'text', title: t('incidents.instruction.text'), namesRow: true, cell: (row) => row.text },
-        { key: 'unit', title: t('incidents.instruction.unit'), cell: (row) => placeName(row.unitName) },
+        { key: 'unitName', title: t('incidents.instruction.unit'), cell: (row) => placeName(row.unitName) },
         {
           key: 'state',
           title: t('incidents.state'),

@@ -16,12 +16,13 @@ import { ActionPanel } from '../../../shared/command/actions/ActionPanel.tsx'
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { translate, useT } from '../../../shared/i18n.ts'
-import { useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { useOperation } from '../../../shared/query.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { RuleForm } from './RuleForm.tsx'
 
@@ -60,7 +61,7 @@ function Warnings(): ReactElement {
   })
   const { view, ...query } = filters.chosen
   const state = view === 'ENDED' ? view : 'ACTIVE'
-  const request = usePagedOperation(listWarnings, { query: { ...query, state } }, refresh)
+  const request = useList(listWarnings, { query: { ...query, state } }, refresh)
   const openId = filters.address.get('warning')
   const endColumns: Column<Warning>[] = [
     { key: 'endedAt', title: t('warnings.endedAt'), cell: ({ endedAt }) => endedAt && formatTimestamp(endedAt) },
@@ -76,8 +77,8 @@ function Warnings(): ReactElement {
         idOf={({ id }) => id}
         columns={[
           levelColumn(),
-          { key: 'name', title: t('warnings.name'), cell: ({ ruleName }) => <b>{ruleName}</b>, namesRow: true },
-          { key: 'area', title: t('warnings.area'), cell: ({ areaName }) => placeName(areaName) },
+          { key: 'ruleName', title: t('warnings.name'), cell: ({ ruleName }) => <b>{ruleName}</b>, namesRow: true },
+          { key: 'areaName', title: t('warnings.area'), cell: ({ areaName }) => placeName(areaName) },
           { key: 'figure', title: t(state === 'ACTIVE' ? 'warnings.figure' : 'warnings.lastFigure'), cell: ({ summary }) => t(summary) },
           { key: 'threshold', title: t('warnings.threshold'), cell: ({ threshold }) => threshold, number: true, hideWhenNarrow: true },
           { key: 'owner', title: t('warnings.owner'), cell: ({ unitName }) => placeName(unitName), hideWhenNarrow: true },

@@ -6,11 +6,11 @@ import { broadcastAudiences, broadcastStates, listBroadcasts } from '#contract/m
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatPlannedTime } from '../../../shared/media/live/broadcast.ts'
-import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { newIdFor } from '../../ui/field/draft.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { BroadcastForm } from './BroadcastForm.tsx'
@@ -31,7 +31,7 @@ function Broadcasts(): ReactElement {
     q: { type: 'text', label: t('live.search') },
     state: { type: 'one of', label: t('live.state'), none: t('live.allStates'), options: broadcastStates },
   })
-  const request = usePagedOperation(listBroadcasts, { query: { ...filters.chosen, county: post?.county } }, { refetchInterval: 30_000 })
+  const request = useList(listBroadcasts, { query: { ...filters.chosen, county: post?.county } }, { refetchInterval: 30_000 })
   return (
     <ListPage
       label={t('live.title')}
@@ -44,7 +44,7 @@ function Broadcasts(): ReactElement {
       columns={[
         { key: 'title', title: t('live.name'), namesRow: true, cell: ({ title }) => title },
         { key: 'state', title: t('live.state'), cell: ({ state }) => <StateBadge state={state} /> },
-        { key: 'time', title: t('live.time'), cell: (row) => formatPlannedTime(row, language) },
+        { key: 'startsAt', title: t('live.time'), cell: (row) => formatPlannedTime(row, language) },
         { key: 'speaker', title: t('live.speaker'), hideWhenNarrow: true, cell: ({ speaker }) => speaker },
         { key: 'organiser', title: t('live.organiser'), hideWhenNarrow: true, cell: ({ organisationName }) => placeName(organisationName) },
         { key: 'audience', title: t('live.audience'), hideWhenNarrow: true, cell: ({ audience }) => t(broadcastAudiences.words[audience]) },

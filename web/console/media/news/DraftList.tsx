@@ -9,7 +9,7 @@ import { callForFile } from '../../../shared/client.ts'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
@@ -17,6 +17,7 @@ import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { ArticlePreview } from './ArticlePreview.tsx'
 import { useChannelFilter } from './useChannelFilter.ts'
@@ -34,7 +35,7 @@ export function DraftList({ organisationId }: { organisationId: string }) {
     status: { type: 'one of', label: t('newsroom.status'), none: t('newsroom.anyStatus'), options: articleStatuses },
     channelId: useChannelFilter(organisationId),
   })
-  const request = usePagedOperation(listDrafts, { params: { organisationId }, query: filters.chosen })
+  const request = useList(listDrafts, { params: { organisationId }, query: filters.chosen })
   return (
     <ListPage
       label={t('newsroom.tab.drafts')}
@@ -50,8 +51,8 @@ export function DraftList({ organisationId }: { organisationId: string }) {
           cell: ({ status, state }) => <StatusBadge tone={tones[status]}>{t(state)}</StatusBadge>,
         },
         { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name), hideWhenNarrow: true },
-        { key: 'editor', title: t('newsroom.editor'), cell: ({ editorName }) => editorName, hideWhenNarrow: true },
-        { key: 'updated', title: t('newsroom.updatedAt'), cell: ({ updatedAt }) => formatDateTime(updatedAt, language) },
+        { key: 'editorName', title: t('newsroom.editor'), cell: ({ editorName }) => editorName, hideWhenNarrow: true },
+        { key: 'updatedAt', title: t('newsroom.updatedAt'), cell: ({ updatedAt }) => formatDateTime(updatedAt, language) },
       ]}
       renderActions={() => (
         <Button type="primary" icon={<PlusOutlined aria-hidden />} onClick={() => navigate(editorPath(newId()))}>

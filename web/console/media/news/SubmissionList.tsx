@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import { decideSubmission, listOwnChannels, listSubmissions, type Submission, submissionStates } from '#contract/media/newsEditing'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
@@ -11,6 +11,7 @@ import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { PublishedArticle } from './PublishedArticle.tsx'
 
@@ -35,7 +36,7 @@ export function SubmissionList({ organisationId }: { organisationId: string }) {
     state: { type: 'one of', label: t('newsroom.status'), none: t('newsroom.anyStatus'), options: submissionStates },
   })
   const isReceived = filters.chosen.direction === 'received'
-  const request = usePagedOperation(listSubmissions, { params: { organisationId }, query: filters.chosen })
+  const request = useList(listSubmissions, { params: { organisationId }, query: filters.chosen })
   const otherSide = t(isReceived ? 'newsroom.submission.from' : 'newsroom.offer.to')
   const otherSideOf = ({ fromName, toName }: Row) => (isReceived ? fromName : toName)
   const statusOf = ({ state }: Row) => <StatusBadge tone={tones[state]}>{t(submissionStates.words[state])}</StatusBadge>
@@ -51,7 +52,7 @@ export function SubmissionList({ organisationId }: { organisationId: string }) {
         { key: 'state', title: t('newsroom.status'), cell: statusOf },
         { key: 'side', title: otherSide, cell: otherSideOf },
         { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name), hideWhenNarrow: true },
-        { key: 'sent', title: t('newsroom.submission.at'), cell: ({ submittedAt }) => formatDateTime(submittedAt, language) },
+        { key: 'submittedAt', title: t('newsroom.submission.at'), cell: ({ submittedAt }) => formatDateTime(submittedAt, language) },
       ]}
       panes={{
         submission(submissionId) {

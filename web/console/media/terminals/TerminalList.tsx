@@ -7,13 +7,14 @@ import { formatBytes } from '../../../shared/formatBytes.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { type translate, useT } from '../../../shared/i18n.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
-import { useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { useOperation } from '../../../shared/query.ts'
 import { KeyFigures } from '../../portal/overview/KeyFigures.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { pathTo } from '../../ui/urls.ts'
 import { PairForm, type Terminal, TerminalActions } from './TerminalForms.tsx'
 
@@ -26,7 +27,7 @@ const looks = {
 const refresh = { refetchInterval: 60_000 }
 
 const columnsOf = (t: typeof translate): (Column<Terminal> & { title: string })[] => [
-  { key: 'organisation', title: t('terminals.organisation'), cell: (row) => placeName(row.organisationName), namesRow: true },
+  { key: 'organisationName', title: t('terminals.organisation'), cell: (row) => placeName(row.organisationName), namesRow: true },
   { key: 'name', title: t('terminals.name'), cell: (row) => row.name },
   {
     key: 'state',
@@ -40,7 +41,7 @@ const columnsOf = (t: typeof translate): (Column<Terminal> & { title: string })[
       title: t('terminals.lineup'),
       cell: (row: Terminal) => t(row.isCurrent ? 'terminals.current' : 'terminals.notCurrent'),
     },
-    { key: 'used', title: t('terminals.used'), cell: (row: Terminal) => formatBytes(row.usedBytes), number: true },
+    { key: 'usedBytes', title: t('terminals.used'), cell: (row: Terminal) => formatBytes(row.usedBytes), number: true },
     { key: 'fault', title: t('terminals.fault'), cell: ({ fault }: Terminal) => (fault === null ? '' : t(terminalFaults.words[fault])) },
   ].map((column) => ({ ...column, hideWhenNarrow: true })),
 ]
@@ -52,7 +53,7 @@ export function TerminalList({ organisation }: { organisation: { id: string; sho
     q: { type: 'text', label: t('terminals.search') },
     state: { type: 'one of', label: t('terminals.state'), options: terminalStates, none: t('terminals.allStates') },
   })
-  const request = usePagedOperation(listTerminals, { params, query: filters.chosen }, refresh)
+  const request = useList(listTerminals, { params, query: filters.chosen }, refresh)
   const counts = useOperation(countTerminals, { params }, refresh).data
   const label = t('terminals.title')
   const figures = terminalStates.toReversed().map((state) => ({

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { listKits, withdrawKit } from '#contract/party-life/plans'
 import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAction, usePagedOperation } from '../../../shared/query.ts'
+import { useAction } from '../../../shared/query.ts'
 import type { Kit } from '../../../shared/party-life/plans/basis.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { usePermission } from '../../ui/permissions.ts'
@@ -12,13 +12,14 @@ import { newIdFor } from '../../ui/field/draft.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { KitForm } from './KitForm.tsx'
 
 /** Lists the monthly theme-day kits (主题党日包) that this organisation offers to its subtree. */
 export function Kits({ organisationId, above }: { organisationId: string; above?: ReactNode }) {
   const t = useT()
   const may = usePermission()
-  const request = usePagedOperation(listKits, { params: { organisationId }, query: { limit: 50 } })
+  const request = useList(listKits, { params: { organisationId }, query: { limit: 50 } })
   const kits = request.data?.items ?? []
   const columns = useColumns()
   return (

@@ -7,12 +7,13 @@ import { formatDateTime } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatKey, QuestionList } from '../../../shared/party-life/questionbank/QuestionView.tsx'
-import { useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { useOperation } from '../../../shared/query.ts'
 import { ImportFlow } from '../../administration/imports/ImportFlow.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { QuestionForm } from './QuestionForm.tsx'
 
@@ -35,7 +36,7 @@ export function QuestionBank({ organisation: { id: organisationId } }: { organis
     },
     retired: { type: 'yes', label: t('bank.retired'), is: 'true' },
   })
-  const request = usePagedOperation(listBankQuestions, { params: { organisationId }, query: { ...filters.chosen, limit: 100 } })
+  const request = useList(listBankQuestions, { params: { organisationId }, query: { ...filters.chosen, limit: 100 } })
   const find = (id: string) => request.data?.items.find((each) => each.id === id)
   return (
     <ListPage

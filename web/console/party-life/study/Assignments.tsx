@@ -16,6 +16,7 @@ import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useCourseOptions } from './useCourseOptions.ts'
 
@@ -23,7 +24,7 @@ export function Assignments({ organisation: { id: organisationId } }: { organisa
   const t = useT()
   const language = useLanguage()
   const mayAssign = usePermission()('publish:study')
-  const request = usePagedOperation(listAssignments, { params: { organisationId }, query: { limit: 100 } })
+  const request = useList(listAssignments, { params: { organisationId }, query: { limit: 100 } })
   const find = (id: string) => request.data?.items.find((each) => each.id === id)
   return (
     <ListPage
@@ -38,7 +39,7 @@ export function Assignments({ organisation: { id: organisationId } }: { organisa
         { key: 'courses', title: t('console.assignments.courses'), number: true, cell: (row) => row.courses.length },
         { key: 'by', title: t('console.assignments.by'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         {
-          key: 'due',
+          key: 'dueOn',
           title: t('console.assignments.dueOn'),
           hideWhenNarrow: true,
           cell: ({ dueOn }) => (dueOn === null ? t('console.study.noEnd') : formatDate(dueOn, language)),

@@ -7,12 +7,13 @@ import { formatDate } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { OutcomeView, useRequestFacts } from '../../../shared/portal/privacy/RequestView.tsx'
-import { useAction, usePagedOperation } from '../../../shared/query.ts'
+import { useAction } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { useList } from '../../ui/list/useList.ts'
 
 const tones = { OPEN: 'wait', DONE: 'ok', REFUSED: 'calm', CANCELLED: 'calm' } as const
 const results = ['DONE', 'REFUSED'] as const
@@ -20,7 +21,7 @@ const results = ['DONE', 'REFUSED'] as const
 export function PrivacyRequestsPage(): ReactElement {
   const t = useT()
   const language = useLanguage()
-  const list = usePagedOperation(listPrivacyRequests, { query: {} })
+  const list = useList(listPrivacyRequests, { query: {} })
   function requestPane(id: string) {
     const request = list.data?.items.find((item) => item.id === id)
     return (
@@ -37,7 +38,7 @@ export function PrivacyRequestsPage(): ReactElement {
       request={list}
       idOf={(row) => row.id}
       columns={[
-        { key: 'applicant', title: t('privacy.applicant'), namesRow: true, cell: (row) => row.applicantName },
+        { key: 'applicantName', title: t('privacy.applicant'), namesRow: true, cell: (row) => row.applicantName },
         { key: 'kind', title: t('privacy.kind'), cell: (row) => t(privacyRequestKinds.words[row.kind]) },
         { key: 'office', title: t('privacy.office'), hideWhenNarrow: true, cell: (row) => placeName(row.officeName) },
         { key: 'dueOn', title: t('privacy.dueOn'), hideWhenNarrow: true, cell: (row) => formatDate(row.dueOn, language) },

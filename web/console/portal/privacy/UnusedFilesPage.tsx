@@ -4,15 +4,16 @@ import { deleteFile, listUnusedFiles } from '#contract/portal/files'
 import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAction, usePagedOperation } from '../../../shared/query.ts'
+import { useAction } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
+import { useList } from '../../ui/list/useList.ts'
 
 export function UnusedFilesPage(): ReactElement {
   const t = useT()
   const language = useLanguage()
-  const list = usePagedOperation(listUnusedFiles, { query: {} })
+  const list = useList(listUnusedFiles, { query: {} })
   function filePane(id: string, close: () => void) {
     const file = list.data?.items.find((item) => item.id === id)
     return file && { title: file.name, body: <DeletePane key={id} file={file} onClose={() => close()} /> }
@@ -26,7 +27,7 @@ export function UnusedFilesPage(): ReactElement {
       idOf={(row) => row.id}
       columns={[
         { key: 'name', title: t('privacy.unused.name'), namesRow: true, cell: (row) => row.name },
-        { key: 'size', title: t('privacy.unused.size'), cell: (row) => formatBytes(row.bytes) },
+        { key: 'bytes', title: t('privacy.unused.size'), cell: (row) => formatBytes(row.bytes) },
         {
           key: 'createdAt',
           title: t('privacy.unused.uploadedAt'),

@@ -5,7 +5,6 @@ import { listResources } from '#contract/public-services/partnerships'
 import { newId } from '../../../shared/device.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { usePagedOperation } from '../../../shared/query.ts'
 import { optionLabel } from '../../../shared/questions.ts'
 import { EntryForm, EntryRecord } from '../../directory/registers/EntryRecord.tsx'
 import type { Register } from '../../directory/registers/register.ts'
@@ -13,6 +12,7 @@ import '../../directory/registers/translations.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
+import { useList } from '../../ui/list/useList.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { resourceOptions } from './options.ts'
 
@@ -28,7 +28,7 @@ export function ResourceList({ organisationId, register }: { organisationId: str
     category: { type: 'one of', label: t('partnerships.category'), none: t('partnerships.allCategories'), ...categories },
     time: { type: 'one of', label: t('partnerships.time'), none: t('partnerships.allTimes'), ...slots },
   })
-  const request = usePagedOperation(listResources, { params: { organisationId }, query: filters.chosen })
+  const request = useList(listResources, { params: { organisationId }, query: filters.chosen })
   const columns = [
     { key: 'name', title: t('partnerships.resource'), cell: ({ name }: Row) => name, namesRow: true },
     { key: 'category', title: t('partnerships.category'), cell: ({ category }: Row) => optionLabel(categories, category) },
@@ -37,7 +37,7 @@ export function ResourceList({ organisationId, register }: { organisationId: str
       title: t('partnerships.time'),
       cell: ({ times }: Row) => times.map((time) => optionLabel(slots, time)).join(t('shared.confirmers.and')),
     },
-    { key: 'unit', title: t('partnerships.provider'), cell: ({ unitName }: Row) => placeName(unitName) },
+    { key: 'unitName', title: t('partnerships.provider'), cell: ({ unitName }: Row) => placeName(unitName) },
   ]
   return (
     <ListPage

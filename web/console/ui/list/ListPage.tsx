@@ -1,4 +1,4 @@
-/** The standard list page: filters, actions, rows and a detail pane. The filters and the open pane are stored in the URL. */
+/** The standard list page: filters, actions, rows and a detail pane. The filters, the columns and the open pane are stored in the URL. */
 import { PlusOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import type { ReactNode } from 'react'
@@ -6,6 +6,7 @@ import { formatTimestamp } from '../../../shared/dates.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useUrlState } from '../urls.ts'
+import { ColumnChooser, useColumnChoice } from './ColumnChooser.tsx'
 import { ExportListButton } from './ExportListButton.tsx'
 import type { ExportableQuery } from './exportRows.ts'
 import { SplitView } from './SplitView.tsx'
@@ -79,8 +80,10 @@ interface ListPageProps<Row, Name extends string>
 }
 
 export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Name>) {
-  const { filters, note, totals, renderActions, adds, above, children, panes, hasOwnExport, exportRefusal, ...list } = props
+  const { filters, note, totals, renderActions, adds, above, children, panes, hasOwnExport, exportRefusal, columns, ...rest } = props
   const t = useT()
+  const columnChoice = useColumnChoice(columns)
+  const list = { ...rest, columns: columnChoice.shown }
   // A list that the server cannot search gets a search of its loaded rows, unless that could hide selected rows.
   const hasSearch = list.selection !== undefined || Object.values(filters?.all ?? {}).some(({ type }) => type === 'text')
   const keyword = useFilters({ keyword: { type: 'text', label: t('lists.search') } })
@@ -113,6 +116,7 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
               <>
                 {renderActions?.(open)}
                 {!hasOwnExport && <ExportListButton {...list} search={search} refusal={exportRefusal} />}
+                {!list.coverOf && <ColumnChooser {...columnChoice} />}
               </>
             }
             main={main}

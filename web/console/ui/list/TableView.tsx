@@ -4,13 +4,18 @@ import { type ComponentProps, type KeyboardEvent, type MouseEvent, type ReactEle
 import { useT } from '../../../shared/i18n.ts'
 import { CoverCards } from './CoverCards.tsx'
 import { useUnmatchedRows } from './tableText.ts'
-import type { Column, DataTableProps, TableSelection } from './tableProps.ts'
+import type { Column, DataTableProps, Sorting, TableSelection } from './tableProps.ts'
 
 // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- rows take the focus and keys: a grid
 const gridComponents = { table: (props: ComponentProps<'table'>) => <table {...props} role="grid" aria-readonly="true" /> }
 
-function toTableColumn<Row>({ key, title, cell, number, namesRow, hideWhenNarrow }: Column<Row>): TableColumnType<Row> {
+function toTableColumn<Row>(
+  { key, title, cell, number, namesRow, hideWhenNarrow }: Column<Row>,
+  sorting: Sorting | undefined,
+): TableColumnType<Row> {
+  const sortOrder = sorting?.sort === key ? 'ascend' : sorting?.sort === `-${key}` ? 'descend' : null
   return {
+    ...(sorting?.fields.includes(key) && { sorter: true, sortOrder }),
     key,
     title,
     render: (_value, row) => cell(row),
@@ -68,6 +73,8 @@ export function TableView<Row>({
   openId,
   onOpen,
   more,
+  sorting,
+  total,
   search = '',
   selection,
   coverOf,
@@ -135,7 +142,8 @@ export function TableView<Row>({
     }
   }
 
-  const counts = { count: rows.length, found: shown.length }
+  const counts = { count: rows.length, found: shown.length, total }
+  const loadedText = t(!more ? 'lists.total' : total === undefined ? 'lists.loaded' : 'lists.loadedOf', counts)
   return (
     <div ref={root} className={coverOf ? 'cover-cards' : embedded ? 'data-table' : 'data-table rows'}>
       {coverOf ? (
@@ -146,7 +154,15 @@ export function TableView<Row>({
           aria-label={label}
           size="small"
           components={embedded ? undefined : gridComponents}
-          columns={[...(selection ? [toSelectionColumn(selection, shown, t)] : []), ...columns.map(toTableColumn)]}
+          columns={[
+            ...(selection ? [toSelectionColumn(selection, shown, t)] : []),
+            ...columns.map((column) => toTableColumn(column, sorting)),
+          ]}
+          showSorterTooltip={false}
+          onChange={(_page, _filters, sorter) => {
+            const { columnKey, order } = [sorter].flat()[0] ?? {}
+            sorting?.onSort(order ? `${order === 'descend' ? '-' : ''}${columnKey}` : undefined)
+          }}
           dataSource={rows}
           rowKey={(row) => idOf(row)}
           onRow={getRowProps}
@@ -160,9 +176,7 @@ export function TableView<Row>({
       {search !== '' && <p className="on-paper">{t('lists.found', counts)}</p>}
       {!embedded && (
         <div className="rows-more">
-          <span aria-live="polite">
-            {search === '' ? t(more ? 'lists.loaded' : 'lists.total', counts) : t(more ? 'lists.foundInLoaded' : 'lists.found', counts)}
-          </span>
+          <span aria-live="polite">{search === '' ? loadedText : t(more ? 'lists.foundInLoaded' : 'lists.found', counts)}</span>
           {more && (
             <Button loading={more.busy} onClick={() => void more.fetch()}>
               {t('console.more')}

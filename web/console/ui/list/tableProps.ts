@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 
 export interface Column<Row> {
+  /** The column can be sorted if this is one of the `sorts` of the list's operation. */
   key: string
   title: ReactNode
   cell: (row: Row) => ReactNode
@@ -19,6 +20,14 @@ export interface TableSelection<Row> {
   set: (rows: readonly Row[], isSelected: boolean) => void
   /** Names a row's checkbox for screen readers. */
   nameOf: (row: Row) => string
+}
+
+export interface Sorting {
+  /** The keys of the columns that can be sorted. */
+  fields: readonly string[]
+  /** A field, with `-` for descending. Undefined is the list's default order. */
+  sort: string | undefined
+  onSort: (sort: string | undefined) => void
 }
 
 export interface RowCover {
@@ -40,6 +49,9 @@ export interface DataTableProps<Row> {
   onOpen?: (row: Row) => void
   /** Loads the next page. Undefined on the last page. */
   more?: { busy: boolean; fetch(): unknown } | undefined
+  sorting?: Sorting | undefined
+  /** The number of rows on all pages, if it is known. */
+  total?: number | undefined
   /** Shows only the rows whose text contains all of these words. */
   search?: string | undefined
   /** Adds a checkbox to each row; see `useSelection`. */

@@ -6,7 +6,7 @@ import { listPostProposals, postBatchStates, type PostProposal, postProposalStat
 import { formatDateTime } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
-import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
+import { useOperation } from '../../../../shared/query.ts'
 import { useUrlState } from '../../../ui/urls.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
@@ -14,6 +14,7 @@ import { QueryTable } from '../../../ui/list/QueryTable.tsx'
 import { ListToolbar } from '../../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/DataTable.tsx'
+import { useList } from '../../../ui/list/useList.ts'
 import { Decision } from './Decision.tsx'
 import { stateTones } from './translations.ts'
 
@@ -30,7 +31,7 @@ function useProposalColumns(): Column<Proposal>[] {
   return [
     { key: 'name', title: t('postBatches.name'), cell: (row) => <b>{row.name}</b> },
     { key: 'phone', title: t('postBatches.phone'), cell: (row) => row.phoneMasked },
-    { key: 'organisation', title: t('postBatches.organisation'), cell: (row) => placeName(row.organisationName) },
+    { key: 'organisationName', title: t('postBatches.organisation'), cell: (row) => placeName(row.organisationName) },
     { key: 'role', title: t('postBatches.role'), cell: (row) => localize(row.roleName) },
     {
       key: 'state',
@@ -69,7 +70,7 @@ export function BatchDetail({ batchId }: { batchId: string }) {
   })
   // Load the summary separately from the rows, so that searching does not blank the page.
   const summary = useOperation(listPostProposals, { query: { batchId, limit: 1 } })
-  const proposals = usePagedOperation(listPostProposals, { query: { ...filters.chosen, batchId, limit: 200 } })
+  const proposals = useList(listPostProposals, { query: { ...filters.chosen, batchId, limit: 200 } })
   const exclusion = useExclusionColumn(excludedIds, setExcludedIds)
   return (
     <div className="stack">

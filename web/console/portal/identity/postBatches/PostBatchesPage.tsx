@@ -4,7 +4,6 @@ import { listPostBatches, type PostBatch, postBatchStates } from '#contract/port
 import { formatDateTime } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useUrlState } from '../../../ui/urls.ts'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
@@ -14,6 +13,7 @@ import { QueryTable } from '../../../ui/list/QueryTable.tsx'
 import { ListToolbar } from '../../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/DataTable.tsx'
+import { useList } from '../../../ui/list/useList.ts'
 import { BatchDetail } from './BatchDetail.tsx'
 import { stateTones } from './translations.ts'
 
@@ -35,8 +35,13 @@ function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeo
       number: true,
       cell: (batch) => batch.counts.reduce((sum, { count }) => sum + count, 0),
     },
-    { key: 'proposer', title: t('postBatches.proposer'), cell: (batch) => batch.proposerName },
-    { key: 'at', title: t('postBatches.createdAt'), hideWhenNarrow: true, cell: (batch) => formatDateTime(batch.createdAt, language) },
+    { key: 'proposerName', title: t('postBatches.proposer'), cell: (batch) => batch.proposerName },
+    {
+      key: 'createdAt',
+      title: t('postBatches.createdAt'),
+      hideWhenNarrow: true,
+      cell: (batch) => formatDateTime(batch.createdAt, language),
+    },
     {
       key: 'state',
       title: t('postBatches.state'),
@@ -62,7 +67,7 @@ function BatchList() {
     q: { type: 'text', label: t('postBatches.searchBatches') },
     state: { type: 'one of', label: t('postBatches.state'), none: t('postBatches.anyState'), options: postBatchStates },
   })
-  const batches = usePagedOperation(listPostBatches, { query: { ...filters.chosen, limit: 50 } })
+  const batches = useList(listPostBatches, { query: { ...filters.chosen, limit: 50 } })
   const open = (batch: string) => address.set({ batch, q: undefined, state: undefined })
   const columns = useBatchColumns(open)
   return (
