@@ -19,7 +19,22 @@ function select(part: Element | null): void {
     ancestor.setAttribute('data-print', 'ancestor')
 }
 
-function printPart(part: Element | null): void {
+const pollMilliseconds = 100
+const maxWaitMilliseconds = 30_000
+let timer: ReturnType<typeof setTimeout> | undefined
+
+/**
+ * Prints as soon as the part shows no loading placeholder, such as that of a table whose code is still being downloaded.
+ * @param origin the wait ends without printing if this element is removed, as by another page or an error
+ */
+function printPart(part: Element | null, origin: Element | null = part, waited = 0): void {
+  clearTimeout(timer)
+  if (waited < maxWaitMilliseconds && (part ?? document).querySelector('[data-state="loading"]') !== null) {
+    timer = setTimeout(() => {
+      if (origin?.isConnected === true) printPart(part, origin, waited + pollMilliseconds)
+    }, pollMilliseconds)
+    return
+  }
   select(part)
   window.print()
 }
@@ -29,7 +44,7 @@ window.addEventListener('beforeprint', () => select(selected))
 
 /** Handles a print button. Prints the print area, pane or dialog around the button, or else the page. */
 export function printView({ currentTarget: button }: { currentTarget: Element }): void {
-  printPart(areas.filter((area) => area.contains(button)).at(-1) ?? button.closest('.beside-body, dialog, [role=dialog]'))
+  printPart(areas.filter((area) => area.contains(button)).at(-1) ?? button.closest('.beside-body, dialog, [role=dialog]'), button)
 }
 
 /**

@@ -8,15 +8,6 @@ import type { RowsQuery } from './QueryTable.tsx'
 /** Limit on the extra pages loaded for printing, because each read is audited and loads the server. A truncated printout says so. */
 const maxPages = 20
 
-/** The table's code is downloaded with the first list. @returns false if that fails, which the page then shows */
-async function waitForTable(): Promise<boolean> {
-  const code = await import('./TableView.tsx').catch(() => undefined)
-  // React keeps a placeholder for up to 300 ms.
-  for (let frames = 60; frames > 0 && document.querySelector('main [data-state="loading"]') !== null; frames -= 1)
-    await new Promise(requestAnimationFrame)
-  return code !== undefined
-}
-
 /** Loads the remaining pages of a list and then prints it. */
 export function PrintListButton({ asked }: { asked: RowsQuery<unknown> }) {
   const t = useT()
@@ -27,9 +18,7 @@ export function PrintListButton({ asked }: { asked: RowsQuery<unknown> }) {
     let result: Omit<RowsQuery<unknown>, 'data'> = asked
     for (let n = 0; n < maxPages && result.hasNextPage && asked.fetchNextPage && !result.isError; n += 1)
       result = await asked.fetchNextPage()
-    const isDownloaded = await waitForTable()
     setReading(false)
-    if (!isDownloaded) return
     // Wait until the last rows are rendered.
     requestAnimationFrame(() => requestAnimationFrame(() => printView({ currentTarget })))
   }
