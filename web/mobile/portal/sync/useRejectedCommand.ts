@@ -3,6 +3,7 @@ import type { BodyIn, Operation, ParamsOf } from '#contract/operation'
 import { Problem } from '../../../shared/client.ts'
 import { useLanguage } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
+import { getCommandPage } from './kinds.ts'
 
 export interface RejectedCommand<O> {
   /** The command's ID. */
@@ -13,6 +14,8 @@ export interface RejectedCommand<O> {
   /** The data that the user saw before editing. */
   base: unknown
   problem: Problem
+  /** The path of the page where the user corrects the command. */
+  page: string
 }
 
 /**
@@ -37,5 +40,6 @@ export function useRejectedCommand<O extends Operation>(operation: O, where: Par
     body: act.body as BodyIn<O>,
     base: act.base,
     problem: new Problem(code, status, title[language], fields),
+    page: getCommandPage(act),
   }
 }

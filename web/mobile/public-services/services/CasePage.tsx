@@ -1,6 +1,7 @@
 /** Detail page of the user's or their organisation's case: current handler, deadline, history and available steps. */
 import { lazy, Suspense, useState } from 'react'
 import { Link, Redirect, useLocation, useSearch } from 'wouter'
+import { moveMyCase, openMyCase } from '#contract/core/cases'
 import type { CaseDetail } from '../../../shared/core/cases/caseAnswers.ts'
 import { entriesBesidePanel, findCasePanel } from '../../../shared/core/cases/casePanels.ts'
 import { useGuide } from '../../../shared/core/cases/useGuide.ts'
@@ -14,7 +15,7 @@ import { Failed, Loading } from '../../../shared/states.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
-import { getCommandPage } from '../../portal/sync/kinds.ts'
+import { useRejectedCommand } from '../../portal/sync/useRejectedCommand.ts'
 import { WishSummary } from '../partnerships/WishSummary.tsx'
 import { CaseStatusView } from './CaseStatusView.tsx'
 import { AttachmentStoreContext } from '../../../shared/core/cases/useFileUpload.ts'
@@ -66,12 +67,13 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
   const draft = `case.${caseId}.${step}`
   const caseState = useCase(caseId, of)
   const { asked } = caseState
-  const { told, reached } = useSync()
-  const rejected = told.find(({ act, receipt }) => receipt.outcome === 'REFUSED' && act.params['caseId'] === caseId)
-  const rejectedStep = rejected?.act.body as { step?: string; answers: Answers } | undefined
+  const { reached } = useSync()
+  const rejectedStep = useRejectedCommand(moveMyCase, { caseId })
+  const rejected = useRejectedCommand(openMyCase, { caseId }) ?? rejectedStep
   const caseData = asked.data
   // If the rejected step can no longer be taken, link to the outbox page, where the user can review and discard it.
-  const canRetry = caseData === undefined || caseData.number === '' || caseData.steps.some(({ step: one }) => one === rejectedStep?.step)
+  const canRetry =
+    caseData === undefined || caseData.number === '' || caseData.steps.some(({ step: one }) => one === rejectedStep?.body.step)
   const guide = useGuide(caseData)
   const chosen = caseData?.steps.find((one) => one.step === step)
   if (of !== null && caseData !== undefined && chosen !== undefined && isElectionStep(caseData.procedure, chosen))
@@ -89,6 +91,7 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
       </Page>
     )
   if (caseData !== undefined && guide !== undefined && caseData.steps.some((one) => one.step === step)) {
+    const retried = rejectedStep?.body.step === step ? rejectedStep : undefined
     return (
       <StepForm
         whole={caseData}
@@ -99,12 +102,12 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
             <WishSummary organisationId={of} caseDetail={caseData} />
           ) : undefined
         }
-        kept={(loadDraft(me.accountId, draft) as Answers | null) ?? (rejectedStep?.step === step ? rejectedStep.answers : null)}
+        kept={(loadDraft(me.accountId, draft) as Answers | null) ?? retried?.body.answers ?? null}
         onKeep={(answers) => saveDraft(me.accountId, draft, answers)}
         back={casePath()}
         busy={caseState.busy}
         problem={caseState.problem}
-        rejectedEntryId={rejectedStep?.step === step ? rejected?.act.params['entryId'] : undefined}
+        rejectedEntryId={retried?.params.entryId}
         take={caseState.take}
         onDone={() => navigate(casePath(), { replace: true })}
       />
@@ -145,11 +148,8 @@ function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
       {rejected !== undefined && (
         <section className="card" role="alert">
           <h2>{t('mobile.services.refused')}</h2>
-          <p>
-            {rejected.receipt.problem?.fields[0]?.message ??
-              (rejected.receipt.problem === null ? '' : localize(rejected.receipt.problem.title))}
-          </p>
-          <Link href={canRetry ? getCommandPage(rejected.act) : '/sync'} className="button wide">
+          <p>{rejected.problem.fields[0]?.message ?? rejected.problem.message}</p>
+          <Link href={canRetry ? rejected.page : '/sync'} className="button wide">
             {t(canRetry ? 'mobile.sync.again' : 'mobile.duty.look')}
           </Link>
         </section>
