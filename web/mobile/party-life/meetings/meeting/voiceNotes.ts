@@ -17,9 +17,13 @@ interface LegacyNote {
   deviceAt: string
 }
 
+type PlainNote = LegacyNote & { voice: { fileId: string; blob: Blob } }
+
 interface LegacySchema extends DBSchema {
-  note: { key: string; value: LegacyNote & { voice: { fileId: string; blob: Blob } } }
+  note: { key: string; value: PlainNote }
 }
+
+const encryptedStoreName = 'voice-notes'
 
 /** @throws Problem */
 export const storeVoice = (fileId: string, audio: Blob): Promise<void> => keepOrUploadFile(fileId, audio, `${fileId}.webm`)
@@ -33,8 +37,17 @@ async function queue({ id, organisationId, gatheringId, text, deviceAt }: Legacy
   })
 }
 
+/** Copies a note to the encrypted store. @returns false if that fails, as on a full phone */
+const encrypt = ({ voice: { fileId, blob }, ...note }: PlainNote): Promise<boolean> =>
+  EncryptedStore.with(encryptedStoreName, async (store) => {
+    await store.keepFile(note.id, blob)
+    await store.keepDraft(note.id, { ...note, fileId, type: blob.type })
+    return true
+  }).catch(() => false)
+
 /**
- * Moves a user's notes from the two stores of earlier releases, a plain and an encrypted one, to the outbox.
+ * Moves a user's notes from the two stores of earlier releases, a plain and an encrypted one, to the outbox. Other users' notes wait in
+ * the encrypted one.
  * @throws if one cannot be moved; it then stays
  */
 export async function queueLegacyVoiceNotes(owner: string): Promise<void> {
@@ -43,14 +56,16 @@ export async function queueLegacyVoiceNotes(owner: string): Promise<void> {
   })
   try {
     for (const note of await database.getAll('note')) {
-      if (note.owner !== owner) continue
-      await queue(note, note.voice.fileId, note.voice.blob)
+      if (!(await encrypt(note))) {
+        if (note.owner !== owner) continue
+        await queue(note, note.voice.fileId, note.voice.blob)
+      }
       await database.delete('note', note.id)
     }
   } finally {
     database.close()
   }
-  await EncryptedStore.with('voice-notes', async (store) => {
+  await EncryptedStore.with(encryptedStoreName, async (store) => {
     for (const note of (await store.drafts()).values() as Iterable<LegacyNote & { fileId: string }>) {
       const audio = note.owner === owner ? await store.file(note.id) : undefined
       if (audio === undefined) continue
