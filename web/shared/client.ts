@@ -91,12 +91,12 @@ export interface OfflineAdapter {
   ready(): Promise<boolean>
   /** Returns whether the last request failed to reach the server. */
   isAway(): boolean
-  /** Returns the cached response, or undefined if there is none. */
+  /** Returns the cached response or a newer one that `ahead` was given, or undefined if none is cached. */
   answer(operation: Operation, input: AnyInput): Promise<unknown>
   /** Returns whether a pending command changes the record that these path parameters name. */
   isPending(params: Record<string, string>): boolean
-  /** Applies pending commands to a server response (optimistic update). */
-  ahead(operation: Operation, input: AnyInput, response: unknown): unknown
+  /** Remembers a server response, and applies pending commands to it (optimistic update). @param postId the request's post */
+  ahead(operation: Operation, input: AnyInput, response: unknown, postId: string | null): unknown
   /** Returns the number of commands that the server has not acknowledged. */
   waiting(): number
   /** Deletes all offline data. Called on sign-out. */
@@ -163,8 +163,9 @@ export async function call<O extends Operation>(
     return (await offlineAdapter.act(operation, input)) as ReturnsOf<O>
   }
   const fetchFromServer = async () => {
+    const postId = options.post ?? currentPostId()
     const result = (await sendRequest(operation, input, (response) => response.json(), { ...options, signal })) as ReturnsOf<O>
-    return (offlineAdapter === undefined ? result : offlineAdapter.ahead(operation, input, result)) as ReturnsOf<O>
+    return (offlineAdapter === undefined ? result : offlineAdapter.ahead(operation, input, result, postId)) as ReturnsOf<O>
   }
   if (offlineAdapter?.covers(operation) !== true || operation.method !== 'GET' || options.post !== undefined) return fetchFromServer()
   return withCacheFallback(offlineAdapter, operation, input, fetchFromServer, late)

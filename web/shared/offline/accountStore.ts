@@ -1,12 +1,14 @@
 /** The signed-in account's offline store, and its copy in memory, which the open tabs keep in step. */
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { putAttendance } from '#contract/party-life/attendance'
+import { getGathering } from '#contract/party-life/meetings'
 import { putRecord } from '#contract/party-life/record'
+import { keyOf } from '#contract/portal/sync'
 import { currentPostId } from '../client.ts'
 import { saveLocal } from '../device.ts'
 import { closeDrafts, openDrafts } from './drafts.ts'
 import { EncryptedStore } from './encryptedStore.ts'
-import { OfflineCache } from './offlineCache.ts'
+import { type CacheRequest, OfflineCache } from './offlineCache.ts'
 import { type GatheringDetail, loadVoteRules } from './predict.ts'
 import type { CacheEntry, PendingCommand } from './syncProtocol.ts'
 import { getSyncState, initialSyncState, offlineFilter, setSyncState } from './syncState.ts'
@@ -23,6 +25,34 @@ export const visibleCache = (postId = activePostId()): OfflineCache =>
 
 /** Returns all cached data with these commands applied, including what a locked staff post hides from pages. */
 export const cacheWith = (commands: readonly PendingCommand[]): OfflineCache => new OfflineCache(cachedEntries, commands, activePostId())
+
+/** The server's last response to each cached read, with the cache's answer at that time as JSON. Reads do not update the cache. */
+const responses = new Map<string, { response: unknown; cached: string; receivedAt: number }>()
+
+const responseKeyOf = ({ id }: Operation, request: CacheRequest): string => activePostId() + keyOf({ ...request, operation: id })
+
+export function rememberResponse(operation: Operation, request: CacheRequest, response: unknown): void {
+  const cached = cacheWith([]).answer(operation, request)
+  if (cached !== undefined)
+    responses.set(responseKeyOf(operation, request), { response, cached: JSON.stringify(cached), receivedAt: Date.now() })
+}
+
+/** @param before the start of a completed pull, in epoch milliseconds. The cache is newer than the responses before it. */
+export function forgetResponses(before: number): void {
+  for (const [key, { receivedAt }] of responses) if (receivedAt < before) responses.delete(key)
+}
+
+/** Answers a read without the server: with its last response, unless a pull or a command has changed the cache's answer since. */
+export function findNewestAnswer(operation: Operation, request: CacheRequest): unknown {
+  const cached = visibleCache().answer(operation, request)
+  const last = responses.get(responseKeyOf(operation, request))
+  if (last === undefined || !offlineFilter.shows({ postId: currentPostId() })) return cached
+  if (operation.id !== getGathering.id) return JSON.stringify(cached) === last.cached ? last.response : cached
+  // Pending commands can be applied to any version of a gathering.
+  if (JSON.stringify(cacheWith([]).answer(operation, request)) !== last.cached) return cached
+  const gathering = last.response as GatheringDetail
+  return visibleCache().gathering(gathering.id, request.params ?? {}, gathering)
+}
 
 /** Tabs notify each other after they queue, send or pull data. */
 const channel = typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel('yigongli.offline')
@@ -90,6 +120,7 @@ async function openAfter(before: Promise<void>, accountId: string): Promise<void
   opened = undefined
   closeDrafts()
   cachedEntries = new Map()
+  responses.clear()
   // The first response can arrive before the store is open.
   setSyncState({ ...initialSyncState, offsetMs: getSyncState().offsetMs })
   try {
@@ -141,6 +172,7 @@ export async function deleteOfflineData(): Promise<void> {
   closeDrafts()
   saveLocal('account', null)
   cachedEntries = new Map()
+  responses.clear()
   setSyncState(initialSyncState)
   before?.store.close()
   if (before !== undefined) await EncryptedStore.forget(before.accountId)

@@ -1,6 +1,8 @@
 /** Runs the real sync loop, transport and client. The network and IndexedDB are replaced. */
-import { afterEach, expect, test, vi } from 'vitest'
-import type { PendingCommand } from './syncProtocol.ts'
+import { afterEach, describe, expect, test, vi } from 'vitest'
+import { getGathering, notifyGathering } from '#contract/party-life/meetings'
+import { keyOf } from '#contract/portal/sync'
+import type { CacheEntry, PendingCommand } from './syncProtocol.ts'
 import { apiResponse } from '../../test/apiResponse.ts'
 
 afterEach(() => {
@@ -21,12 +23,13 @@ async function createSyncLoop(commandIds: string[], details: Record<string, Part
 
   const command = { operation: 'meetings.putGathering', params: {}, postId: null, deviceAt: new Date().toISOString(), offsetMs: null }
   let outbox: PendingCommand[] = commandIds.map((id, seq) => ({ ...command, ...details[id], id, seq }))
+  const cached = new Map<string, CacheEntry>()
   const nothing = () => Promise.resolve(undefined)
   const store = {
     waiting: async () => outbox,
     arrived: async (id: string) => void (outbox = outbox.filter((each) => each.id !== id)),
     told: async () => [],
-    shelf: async () => new Map(),
+    shelf: async () => new Map([['', new Map(cached)]]),
     drafts: async () => new Map(),
     ...Object.fromEntries(['word', 'keepWord', 'cursor', 'keep', 'keepPosts', 'close'].map((name) => [name, nothing])),
   }
@@ -34,9 +37,9 @@ async function createSyncLoop(commandIds: string[], details: Record<string, Part
   const forget = vi.spyOn(EncryptedStore, 'forget').mockResolvedValue()
   startOffline(
     () => true,
-    () => false,
+    ({ id }) => id === getGathering.id,
   )
-  return { signIn: () => startAccountSync('account', [], () => {}), sync, forget, outbox: () => outbox }
+  return { signIn: () => startAccountSync('account', [], () => {}), sync, forget, outbox: () => outbox, cached }
 }
 
 test('a pull that is requested during another one runs after it', async () => {
@@ -108,4 +111,72 @@ test('an application that the server fails on holds back only the same person’
   })
   await signIn()
   expect(outbox().map(({ id }) => id)).toEqual(['first', 'again'])
+})
+
+describe('on a hanging line', () => {
+  const params = { organisationId: 'branch', gatheringId: 'meeting' }
+  const gatheringOf = (title: string) => ({ id: params.gatheringId, title, state: 'PLANNED', may: [], roster: [] })
+
+  /** Caches a meeting, and receives a newer version of it. */
+  async function receiveNewerGathering() {
+    const { signIn, sync, cached } = await createSyncLoop([])
+    const { call } = await import('../client.ts')
+    const accountStore = await import('./accountStore.ts')
+    const syncState = await import('./syncState.ts')
+    const store = (title: string): void => {
+      const entry = { operation: getGathering.id, params, query: {}, answer: gatheringOf(title) }
+      cached.set(keyOf(entry), entry)
+    }
+    const connect = (): void =>
+      void vi.stubGlobal('fetch', async (url: string) =>
+        apiResponse(url.endsWith('/meeting') ? gatheringOf('received') : { entries: [], held: null, cursor: '' }),
+      )
+    async function readWhileHanging(): Promise<unknown> {
+      vi.stubGlobal('fetch', () => new Promise(() => {}))
+      const reading = call(getGathering, { params })
+      await vi.advanceTimersByTimeAsync(1200)
+      connect()
+      return reading
+    }
+    vi.stubGlobal('navigator', { onLine: true })
+    store('cached')
+    connect()
+    await signIn()
+    expect(await call(getGathering, { params })).toMatchObject({ title: 'received' })
+    return { ...accountStore, ...syncState, sync, store, readWhileHanging }
+  }
+
+  test('a read returns the last response instead of the older cache', async () => {
+    const { readWhileHanging } = await receiveNewerGathering()
+    expect(await readWhileHanging()).toMatchObject({ title: 'received' })
+  })
+
+  test('a pending command is applied to the last response', async () => {
+    const { readWhileHanging, setSyncState } = await receiveNewerGathering()
+    const command = { id: 'notice', seq: 1, params, postId: null, deviceAt: new Date().toISOString(), offsetMs: null }
+    setSyncState({ waiting: [{ ...command, operation: notifyGathering.id, body: undefined }] })
+    expect(await readWhileHanging()).toMatchObject({ title: 'received', state: 'NOTIFIED' })
+  })
+
+  test('a read returns the cache once another tab has changed it', async () => {
+    const { readWhileHanging, store, reloadState } = await receiveNewerGathering()
+    store('changed')
+    await reloadState()
+    expect(await readWhileHanging()).toMatchObject({ title: 'changed' })
+  })
+
+  test('a read returns the cache once a later pull has confirmed it', async () => {
+    const { readWhileHanging, sync } = await receiveNewerGathering()
+    await sync(true, Date.now() + 1)
+    expect(await readWhileHanging()).toMatchObject({ title: 'cached' })
+  })
+
+  test('the last response is hidden from a locked post and from the next account', async () => {
+    const { readWhileHanging, offlineFilter, openAccountStore } = await receiveNewerGathering()
+    const shows = vi.spyOn(offlineFilter, 'shows').mockReturnValue(false)
+    expect(await readWhileHanging()).toMatchObject({ title: 'cached' })
+    shows.mockRestore()
+    await openAccountStore('other')
+    expect(await readWhileHanging()).toMatchObject({ title: 'cached' })
+  })
 })

@@ -12,6 +12,7 @@ import { onResponseTiming } from '../request.ts'
 import {
   cacheWith,
   deleteOfflineData,
+  findNewestAnswer,
   findOpenStore,
   isQuotaError,
   notifyTabs,
@@ -19,6 +20,7 @@ import {
   openAccountStore,
   reloadAndNotifyTabs,
   reloadState,
+  rememberResponse,
   visibleCache,
   waitForStore,
   withTimeout,
@@ -128,11 +130,13 @@ export function startOffline(holds: typeof hasUserInput, covers: (operation: Ope
     answer: async (operation, input) => {
       markCacheUsed()
       await waitForStore()
-      const answer = visibleCache().answer(operation, input)
+      const answer = findNewestAnswer(operation, input)
       seenVersions.see(operation, answer)
       return answer
     },
-    ahead(operation, input, answer) {
+    ahead(operation, input, answer, postId) {
+      // The first response can arrive before the store is open.
+      void waitForStore().then(() => postId === currentPostId() && rememberResponse(operation, input, answer))
       const gathering = operation.id === getGathering.id ? (answer as GatheringDetail) : undefined
       const optimistic =
         gathering === undefined ? answer : (visibleCache().gathering(gathering.id, input.params ?? {}, gathering) ?? answer)

@@ -4,6 +4,7 @@ import {
   activePostId,
   cacheWith,
   findOpenStore,
+  forgetResponses,
   isQuotaError,
   openAccountStore,
   reloadAndNotifyTabs,
@@ -102,6 +103,7 @@ async function runSync(fetching: boolean, since: number): Promise<void> {
     // Otherwise `sendOutbox` has just done it. Another tab may have queued commands that this one has not seen yet.
     if (fetching || count === 0) await reloadAndNotifyTabs()
     if (fetching) {
+      forgetResponses(since)
       invalidateQueries(sentCount > 0 || usedCache ? undefined : since)
       usedCache = false
     } else if (sentCount > 1) {

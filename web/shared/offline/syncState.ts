@@ -49,7 +49,7 @@ type Entries = ReadonlyMap<string, ReadonlyMap<string, CacheEntry>>
 /** Selects the offline data that pages may show. For staff, `restrictOfflineData` replaces both functions before any page mounts. */
 export const offlineFilter = {
   entries: (entriesByPost: Entries): Entries => entriesByPost,
-  shows: (_command: PendingCommand): boolean => true,
+  shows: (_command: Pick<PendingCommand, 'postId'>): boolean => true,
 }
 
 let state: SyncState = initialSyncState

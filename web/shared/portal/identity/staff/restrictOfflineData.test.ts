@@ -3,7 +3,6 @@ import { getGathering } from '#contract/party-life/meetings'
 import { me } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
-import type { PendingCommand } from '../../../offline/syncProtocol.ts'
 import { offlineFilter } from '../../../offline/syncState.ts'
 import type { Me } from '../../../sessionContext.ts'
 import { restrictOfflineData } from './restrictOfflineData.ts'
@@ -33,7 +32,7 @@ test('a locked device shows only the user, and the member’s own data and comma
     [me.id],
     [me.id, getGathering.id],
   ])
-  expect(user.posts.map(({ id }) => offlineFilter.shows({ postId: id } as PendingCommand))).toEqual([false, true])
+  expect(user.posts.map(({ id }) => offlineFilter.shows({ postId: id }))).toEqual([false, true])
 })
 
 test('the lock does not hide the data of the next account on the device', () => {
