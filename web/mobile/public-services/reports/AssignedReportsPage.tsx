@@ -27,6 +27,7 @@ import {
   deleteReportItem,
   type WorkUpdate,
   type CachedReport,
+  lacksSentUpdate,
   newStoredItem,
   saveReportItem,
   useReportStore,
@@ -94,10 +95,13 @@ function AssignedReportDetail(params: { organisationId: string; caseId: string }
   const row = report?.row ?? listed
   const fix = useReportStore().things?.find((item): item is WorkUpdate => item.id === caseId)
   const waits = fix?.waits === true
+  const isSent = row !== undefined && lacksSentUpdate(row)
+  const mayAct = !waits && !isSent
   useEffect(() => {
     if (!waits) return undefined
     window.scrollTo(0, 0)
-    return () => void queries.invalidateQueries()
+    // A first read that has hung since the outage would not be repeated, and its timeout would show the phone as offline.
+    return () => void queries.cancelQueries({ type: 'active' }).then(() => queries.invalidateQueries())
   }, [waits, queries])
   const fetch = async (fileId: string) => job?.files[fileId] ?? callForFile(getCaseFile, { params: { ...params, fileId } })
   const steps = report?.whole.steps
@@ -108,19 +112,19 @@ function AssignedReportDetail(params: { organisationId: string; caseId: string }
         {(loaded) => (
           <>
             <section className="card stands" data-report-state={loaded.state}>
-              <h2>{t(waits ? 'reports.waits' : loaded.stateWords)}</h2>
-              {report?.story.now && <p className={loaded.late ? 'late' : 'note'}>{t(report.story.now)}</p>}
+              <h2>{t(waits ? 'reports.waits' : isSent ? 'reports.sent' : loaded.stateWords)}</h2>
+              {!isSent && report?.story.now && <p className={loaded.late ? 'late' : 'note'}>{t(report.story.now)}</p>}
               <p className="prose">{report?.story.what ?? loaded.words}</p>
               <p className="note">{[loaded.areaName, loaded.address, report?.grid].filter(Boolean).join(' · ')}</p>
               {report && <BeforeAfter story={report.story} fetch={fetch} />}
               {report && <LatestNote story={report.story} />}
             </section>
-            {!waits && (mayFix || fix !== undefined) && (
+            {mayAct && (mayFix || fix !== undefined) && (
               <WorkStepForm row={loaded} organisationId={organisationId} kept={fix} closes={report?.closes} steps={steps ?? []} />
             )}
             <div className="acts">
               {steps
-                ?.filter(({ step }) => !isWorkStep(step) && !waits)
+                ?.filter(({ step }) => !isWorkStep(step) && mayAct)
                 .map(({ step, words, quiet }) => (
                   <Link
                     key={step}

@@ -258,6 +258,12 @@ async function sendDraft(draft: ReportDraft): Promise<void> {
   await saveReportItem({ ...createReportToken(id, secret, category), owner: draft.owner, helped })
 }
 
+/** By case ID, the number of entries that a report had before the last update that this page sent. */
+const entriesBeforeUpdate = new Map<string, number>()
+
+/** Returns whether the server has accepted an update that this copy of the report does not show yet. */
+export const lacksSentUpdate = ({ id, entries }: { id: string; entries: number }): boolean => entries <= (entriesBeforeUpdate.get(id) ?? -1)
+
 async function sendWorkUpdate({
   id,
   entryId,
@@ -284,6 +290,7 @@ async function sendWorkUpdate({
     undefined,
     { post: postId },
   )
+  entriesBeforeUpdate.set(id, seen)
   await deleteReportItem(id)
   void sync()
 }
