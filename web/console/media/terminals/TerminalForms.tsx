@@ -3,9 +3,10 @@ import { Button } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { pairTerminal, recordRepair, renameTerminal, unpairTerminal } from '#contract/media/terminals'
 import type { ReturnsOf } from '#contract/operation'
+import { call, type Input } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
-import { useAction } from '../../../shared/query.ts'
+import { useAction, useAsyncAction } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -15,10 +16,18 @@ import { useToast } from '../../ui/toast.tsx'
 
 export type Terminal = ReturnsOf<typeof pairTerminal>
 
+/** A repeated pairing returns the terminal with its first name, which the user may have edited after a lost response. */
+async function pairAndName(input: Input<typeof pairTerminal>): Promise<Terminal> {
+  const terminal = await call(pairTerminal, input)
+  const name = input.body.name.trim()
+  if (terminal.name === name) return terminal
+  return call(renameTerminal, { params: { ...input.params, terminalId: terminal.id }, body: { name, version: terminal.nameVersion } })
+}
+
 export function PairForm({ organisation, onDone }: { organisation: { id: string; shortName: string }; onDone: () => void }): ReactElement {
   const t = useT()
   const toast = useToast()
-  const action = useAction(pairTerminal)
+  const action = useAsyncAction(pairAndName)
   const initial = { code: '', name: t('terminals.pair.defaultName'), organisationId: null as string | null }
   const draft = useDraft(`terminal.${organisation.id}`, initial, ['code', 'organisationId'])
   return (
