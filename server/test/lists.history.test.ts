@@ -77,7 +77,7 @@ beforeAll(async () => {
   users = []
   for (const { name, role } of holders) {
     const person = await signInByName(app, name, role)
-    const { organisationId } = (await person.call(me)).posts.find(({ id }) => id === person.postId)!
+    const { organisationId = '' } = (await person.call(me)).posts.find(({ id }) => id === person.postId) ?? {}
     users.push({ person, role, organisationId })
   }
   await runStatement(demo.url, `update knowledge.question set account_id = '${users[0]?.person.accountId}'`)
@@ -159,8 +159,8 @@ const isEmpty = (value: unknown) => value === null || value === undefined || val
 function compareValues(a: unknown, b: unknown, sign: number): number {
   if (isEmpty(a) || isEmpty(b)) return Number(isEmpty(a)) - Number(isEmpty(b))
   if (typeof a === 'number') return sign * (a - Number(b))
-  const length = /^\d{4}-\d\d/.test(String(a)) ? undefined : 1
-  return sign * pinyin.compare(String(a).slice(0, length), String(b).slice(0, length))
+  const length = /^\d{4}-\d\d/.test(a as string) ? undefined : 1
+  return sign * pinyin.compare((a as string).slice(0, length), (b as string).slice(0, length))
 }
 
 async function expectSorts(read: Read, sorts: readonly string[]): Promise<void> {

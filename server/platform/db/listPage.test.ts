@@ -24,7 +24,7 @@ const rows: Row[] = Array.from({ length: 23 }, (_, n) => ({
   at: `2026-03-01T00:00:00.00000${n % 3}Z`,
   name: names[n % names.length] ?? null,
   day: n % 5 === 0 ? null : `2026-01-0${n % 5}`,
-  count: n % 4 === 0 ? null : [-2, 10, 9][(n % 4) - 1]!,
+  count: [null, -2, 10, 9][n % 4] ?? null,
   seen: n % 2 === 0 ? null : `2026-04-01T00:00:00.00000${n % 5}Z`,
   kind: n % 2 === 0 ? 'EVEN' : 'ODD',
 }))
@@ -108,10 +108,7 @@ test.each(Object.keys(orders) as (keyof typeof orders)[])('paging by %s gives ea
     for (const sign of [1, -1]) {
       const ranked = usual.map((id) => ({
         id,
-        rank: rankOf(
-          rows.find((row) => row.id === id)!,
-          field,
-        ),
+        rank: rankOf(rows.find((row) => row.id === id) as Row, field),
       }))
       const expected = ranked.toSorted(({ rank: a }, { rank: b }) =>
         a === b ? 0 : a === null ? 1 : b === null ? -1 : a < b ? -sign : sign,
@@ -124,9 +121,9 @@ test.each(Object.keys(orders) as (keyof typeof orders)[])('paging by %s gives ea
 test.each([undefined, 'name', '-day'] as const)('sorted by %s, adding or deleting a row of the first page moves no other', async (sort) => {
   const all = await readIds({ sort })
   const { items, next } = await read({ limit: 3, sort })
-  const added = { ...rows[1]!, id: randomUUID(), at: '2027-01-01T00:00:00Z', day: '2027-01-01' }
+  const added = { ...(rows[1] as Row), id: randomUUID(), at: '2027-01-01T00:00:00Z', day: '2027-01-01' }
   for (const changed of [[...rows, added], rows.filter(({ id }) => id !== items[2]?.id)])
-    expect((await read({ cursor: next!, sort }, 'keys', changed)).items.map(({ id }) => id)).toEqual(all.slice(3))
+    expect((await read({ cursor: next ?? '', sort }, 'keys', changed)).items.map(({ id }) => id)).toEqual(all.slice(3))
 })
 
 test('the default order keeps the cursors of earlier releases', async () => {
@@ -137,7 +134,7 @@ test('the default order keeps the cursors of earlier releases', async () => {
 })
 
 test('a cursor of another order, or with a value that PostgreSQL would not parse, is refused', async () => {
-  const [usual, byDay] = [(await read({ limit: 1 })).next!, (await read({ limit: 1, sort: 'day' })).next!]
+  const [usual, byDay] = [(await read({ limit: 1 })).next ?? '', (await read({ limit: 1, sort: 'day' })).next ?? '']
   const forge = (sort: string, value: unknown) => `${Buffer.from(JSON.stringify([sort, value])).toString('base64url')}~${usual}`
   const queries: Query[] = [
     { cursor: byDay },
@@ -168,7 +165,7 @@ test('the first page has the total of the filtered rows, if it was asked for and
   const first = await read({ limit: 5, kind: 'ODD', total: 'yes' })
   expect(first.total).toBe(11)
   expect((await read({ kind: 'ODD', total: 'yes' })).total).toBe(11)
-  expect(await read({ limit: 5, cursor: first.next!, total: 'yes' })).not.toHaveProperty('total')
+  expect(await read({ limit: 5, cursor: first.next ?? '', total: 'yes' })).not.toHaveProperty('total')
   expect(await read({ limit: 5 })).not.toHaveProperty('total')
   const count = (length: number) =>
     transact(pool, (ctx) =>

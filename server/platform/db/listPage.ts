@@ -67,7 +67,7 @@ interface Position {
   isAfterCursor?: Sql | undefined
   orderTerms: Sql
   offset?: number
-  toCursor(keyTexts: readonly (string | null)[]): string
+  toCursor: (keyTexts: readonly (string | null)[]) => string
 }
 
 /** SQL: selects a source's rows. @param condition may end with `order by`, `limit` or `for update` */

@@ -16,7 +16,7 @@ const listHeadings = (): string[] => textsOf('.rows thead th')
 const findHeading = (name: string) => screen.findByLabelText(name, { selector: 'th' })
 const pinyin = new Intl.Collator('zh')
 const isAscending = (stems: string[]) =>
-  stems.length > 2 && stems.every((stem, n) => n === 0 || pinyin.compare(stems[n - 1]![0]!, stem[0]!) <= 0)
+  stems.length > 2 && stems.every((stem, n) => pinyin.compare(stems[n - 1]?.charAt(0) ?? '', stem.charAt(0)) <= 0)
 
 test('a heading sorts up, down and back, keeps the focus, and the address follows', async () => {
   await render(path, '王海燕')
