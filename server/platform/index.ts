@@ -174,6 +174,7 @@ export { checkIdempotency } from './db/idempotency.ts'
 export {
   loadExceljs,
   loadFontkit,
+  loadHucre,
   loadMediabunny,
   loadOpenidClient,
   loadPdfkit,

@@ -5,6 +5,7 @@
 import { createRequire } from 'node:module'
 import type exceljs from 'exceljs'
 import type * as fontkit from 'fontkit'
+import type * as hucre from 'hucre'
 import type * as mediabunny from 'mediabunny'
 import type * as openidClient from 'openid-client'
 import type pdfkit from 'pdfkit'
@@ -17,6 +18,7 @@ const require = createRequire(import.meta.url)
 
 export const loadExceljs = (): typeof exceljs => require('exceljs')
 export const loadFontkit = (): typeof fontkit => require('fontkit')
+export const loadHucre = (): typeof hucre => require('hucre')
 export const loadMediabunny = (): typeof mediabunny => require('mediabunny')
 export const loadOpenidClient = (): typeof openidClient => require('openid-client')
 export const loadPdfkit = (): typeof pdfkit => require('pdfkit')

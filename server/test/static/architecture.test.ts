@@ -235,7 +235,10 @@ test('every server file that uses a slow package or fetch calls assertNoTransact
   )
   const calling = filesBelow(projectRoot, 'server').filter(
     (path) =>
-      !isTest(path) && /(?<!function )\b(fetch|load(Sharp|Pdfkit|Exceljs|WebPush))\(/.test(readFileSync(join(projectRoot, path), 'utf8')),
+      !isTest(path) &&
+      /(?<!function )\b(fetch|load(Sharp|Pdfkit|Exceljs|WebPush)|loadHucre\(\)\.\w+Xlsx)\(/.test(
+        readFileSync(join(projectRoot, path), 'utf8'),
+      ),
   )
   const slowFiles = new Set([...importing.map(({ from }) => from), ...calling])
   // Scripts without a database.
