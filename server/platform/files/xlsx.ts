@@ -1,4 +1,4 @@
-/** Writes tables as .xlsx. It writes the XML itself, because the streaming writer of exceljs buffers without limit for a slow destination. */
+/** Writes tables as .xlsx. It writes the XML itself, because hucre's streaming writer has no drop-down lists, prompts or print setup. */
 import { PassThrough, type Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { pipeline } from 'node:stream/promises'

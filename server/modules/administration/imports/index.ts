@@ -25,6 +25,7 @@ export {
   rowError,
   rowWarning,
 } from './spreadsheet/cells.ts'
+export { numberFormat } from './spreadsheet/numbers.ts'
 export { normalizePeriods } from './spreadsheet/periods.ts'
 export { uploadGeneratedTable } from './uploadGenerated.ts'
 /** @public */

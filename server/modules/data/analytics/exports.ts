@@ -1,5 +1,4 @@
 /** An answer as an Excel workbook or a CSV file. Both have one row per combination of values, so that they can be sorted and pivoted. */
-import type exceljs from 'exceljs'
 import { csvDialects, toCsv } from '#contract/csv'
 import {
   changeOf,
@@ -86,13 +85,6 @@ export function describeAnswer(answer: Answer, language: Language): string[] {
     ...(hasRoundedFigures(answer) ? [figureLabels.roundedNote[language]] : []),
     ...(hasHiddenFigures(answer) ? [figureLabels.hiddenNote[language]] : []),
   ]
-}
-
-/** Adds a sheet with one line of text in each row. */
-export function addNotesSheet(book: exceljs.Workbook, name: string, lines: readonly string[]): void {
-  const sheet = book.addWorksheet(name)
-  sheet.columns = [{ width: 110, style: { numFmt: '@', alignment: { wrapText: true, vertical: 'top' } } }]
-  for (const line of lines) sheet.addRow([line])
 }
 
 /** Marks the rows without records. Their counts stay 0, because formulas and programs read them. */

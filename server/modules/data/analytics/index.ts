@@ -7,7 +7,7 @@ import { jobs } from './store/refresh.ts'
 
 export { listScreenPins } from './analyses.ts'
 export { tableLabel } from './catalogue/labels.ts'
-export { addNotesSheet, describeAnswer, excelFormats, toCell } from './exports.ts'
+export { describeAnswer, excelFormats, toCell } from './exports.ts'
 export { answerFigureQuestion } from './figureQuestion.ts'
 export { createInterpreter } from './interpret/interpret.ts'
 export { findRecordList } from './model.ts'
@@ -19,6 +19,7 @@ export { exportLimit } from './routes.ts'
 export { listSubjectsFor, resolveScope } from './scope.ts'
 export { listDatasets } from './store/datasets.ts'
 export { activateDatasets } from './store/partitions.ts'
+export * from './deprecated.ts'
 
 export const analytics: Module = {
   name: 'analytics',

@@ -1,20 +1,21 @@
 /** Writes a computed table into the office's own workbook, keeping its layout and the order of the units that it lists. */
-import type exceljs from 'exceljs'
 import { figureLabels } from '#contract/data/figures'
 import { Question } from '#contract/data/question'
 import { type FormColumn, formLimits, type FormNotice, type FormPreview, type RowUnit } from '#contract/data/reporting'
 import type { Words } from '#contract/vocabulary'
 import { columnName, compact, readWorkbook, type Sheet } from '#modules/administration/imports'
-import { addNotesSheet, type Asker, planQuestion } from '#modules/data/analytics'
+import { type Asker, planQuestion } from '#modules/data/analytics'
 import { checkSums } from './checkSums.ts'
 import { planColumns } from './columnPlans.ts'
 import { isAnnotation, readLayout } from './formLayout.ts'
+import type { FormSheet } from './formSheet.ts'
 import { computeTable, type FormTable, type TableRow, type TableSource } from './formTable.ts'
-import { insertRows, rewriteFormulas } from './insertRows.ts'
+import { addNotes, type FormWorkbook, openWorkbook } from './formWorkbook.ts'
+import { insertRows, resetFormulas } from './insertRows.ts'
 import { liesWithin, matchRows, type NamedRow, placeOf } from './matchRows.ts'
 import { checkNotes, notice } from './notes.ts'
 import { findParentColumns } from './parentColumns.ts'
-import { listsUnits, loadWorkbook } from './readForm.ts'
+import { listsUnits } from './readForm.ts'
 import { checkUnitColumn } from './unitColumn.ts'
 import { previewText, textOf, writeFigures } from './writeFigures.ts'
 
@@ -34,7 +35,7 @@ interface Body {
   subtotals: number[]
 }
 
-function readBody(sheet: exceljs.Worksheet, headerEnd: number, unitColumn: number, { scope, rows }: FormTable): Body {
+function readBody(sheet: FormSheet, headerEnd: number, unitColumn: number, { scope, rows }: FormTable): Body {
   const [named, blank, subtotals]: [NamedRow[], number[], number[]] = [[], [], []]
   const office = placeOf(scope)
   const isTotal = (text: string) =>
@@ -43,9 +44,11 @@ function readBody(sheet: exceljs.Worksheet, headerEnd: number, unitColumn: numbe
   const areas = new Set(rows.flatMap(({ parents }) => parents))
   const isPartOfScope = (place: string) => areas.has(place) && rows.some(({ parents }) => parents.length > 0 && !parents.includes(place))
   const totalLabels = new Map<number, string>()
-  const width = sheet.columnCount
-  for (let line = headerEnd + 1; line <= sheet.rowCount; line += 1) {
-    const texts = Array.from({ length: width }, (_, n) => textOf(sheet.getCell(line, n + 1)))
+  const width = sheet
+    .list()
+    .reduce((most, { column, content }) => (content.value === null ? most : Math.max(most, column + 1)), unitColumn + 1)
+  for (let line = headerEnd + 1; line <= sheet.lastLine; line += 1) {
+    const texts = Array.from({ length: width }, (_, n) => textOf(sheet.cell(line, n)))
     const [name = '', labels] = [texts[unitColumn], texts.slice(0, unitColumn + 1).map(compact)]
     if (isAnnotation(texts.find((text) => text !== '') ?? '')) break
     if (labels.some((text) => /^(示?例|样例)/.test(text))) continue
@@ -72,7 +75,7 @@ function readBody(sheet: exceljs.Worksheet, headerEnd: number, unitColumn: numbe
 }
 
 /** Gives every unit a row. Units that the form does not list go into its empty rows, and further rows are added as needed. */
-function placeRows(sheet: exceljs.Worksheet, template: Template, columns: readonly FormColumn[], table: FormTable) {
+function placeRows(book: FormWorkbook, sheet: FormSheet, template: Template, columns: readonly FormColumn[], table: FormTable) {
   const columnOf = (kind: FormColumn['kind']) => columns.findIndex((each) => each.kind === kind)
   const [unitColumn, serialColumn] = [Math.max(0, columnOf('UNIT')), columnOf('SERIAL')]
   const { named, blank, total, subtotals } = readBody(sheet, template.headerEnd, unitColumn, table)
@@ -91,7 +94,7 @@ function placeRows(sheet: exceljs.Worksheet, template: Template, columns: readon
     waiting.delete(row)
     filled.push(line)
     lines.set(row, line)
-    sheet.getCell(line, unitColumn + 1).value = row.name
+    sheet.write(line, unitColumn, row.name)
     parents.write(line, row)
   }
   // Rows under an area choose first, so that other rows do not take its units.
@@ -114,16 +117,15 @@ function placeRows(sheet: exceljs.Worksheet, template: Template, columns: readon
   const lastUsed = Math.max(0, ...namedLines, ...subtotals, ...filled, ...reserved)
   const spare = blank.filter((line) => line > lastUsed && parents.read(line).length === 0)
   const added = waiting.size + (total === undefined && spare.length === 0 ? 1 : 0)
-  if (added > 0) insertRows(sheet, last, added, slots.includes(last))
+  if (added > 0) insertRows(book, sheet, last, added, slots.includes(last))
   const free = [...blank, ...Array.from({ length: added }, (_, n) => last + 1 + n)]
   for (const [n, row] of [...waiting].entries()) place(row, last + 1 + n)
   const totalLine = total === undefined ? (spare[0] ?? last + added) : total > last ? total + added : total
-  if (total === undefined) sheet.getCell(totalLine, unitColumn + 1).value = '合计'
+  if (total === undefined) sheet.write(totalLine, unitColumn, '合计')
 
   const numbered = [...new Set([...namedLines, ...lines.values()])].toSorted((a, b) => a - b)
-  if (serialColumn >= 0)
-    for (const line of free) if (!sheet.getCell(line, serialColumn + 1).isMerged) sheet.getCell(line, serialColumn + 1).value = null
-  if (serialColumn >= 0) for (const [n, line] of numbered.entries()) sheet.getCell(line, serialColumn + 1).value = n + 1
+  if (serialColumn >= 0) for (const line of free) if (!sheet.cell(line, serialColumn).isMerged) sheet.write(line, serialColumn, null)
+  if (serialColumn >= 0) for (const [n, line] of numbered.entries()) sheet.write(line, serialColumn, n + 1)
 
   const names =
     unlisted
@@ -201,30 +203,25 @@ export async function fillWorkbook(
   asker: Asker,
   template: Template,
   source: TableSource,
-): Promise<{ book: exceljs.Workbook; preview: FormPreview }> {
+): Promise<{ book: FormWorkbook; preview: FormPreview }> {
   const { columns, period } = source
   const { sheets } = await readWorkbook(template.workbook, '')
   const own = sheets.find(({ name }) => name === template.sheet.trim())
   const layout = own && readLayout(own)
-  const book = await loadWorkbook(template.workbook)
-  const notesName = ['填报说明', '平台填报说明', `填报说明${book.worksheets.length + 1}`].find(
-    (name) => book.getWorksheet(name) === undefined,
-  )
+  const book = await openWorkbook(template.workbook)
   if (layout?.obstacle) {
-    addNotesSheet(book, notesName ?? '', [layout.obstacle.zh])
+    addNotes(book, [layout.obstacle.zh])
     const empty = { readings: columns.map(() => null), rows: [], omittedRows: 0, units: [], rowUnits: template.rowUnits }
     return { book, preview: { ...empty, notices: [{ message: layout.obstacle }] } }
   }
   const { plans, notices: columnNotices } = planColumns(columns, layout, period, await describeFilters(asker, columns))
   const table = await computeTable(asker, source, plans)
-  const sheet = book.getWorksheet(template.sheet)
+  const sheet = book.sheets.find(({ model }) => model.name === template.sheet)
   if (sheet === undefined) throw new Error('the stored form has lost its sheet')
   // The stored end of the header may leave out a row of headings or units.
   const headerEnd = Math.max(template.headerEnd, layout?.headerEnd ?? 0)
-  const { units, totalLine, namedLines, shown, omittedRows, ...placed } = placeRows(sheet, { ...template, headerEnd }, columns, table)
-  // The stored results of formulas are those of the empty form.
-  rewriteFormulas(book, (formula) => formula)
-  book.calcProperties.fullCalcOnLoad = true
+  const { units, totalLine, namedLines, shown, omittedRows, ...placed } = placeRows(book, sheet, { ...template, headerEnd }, columns, table)
+  resetFormulas(book)
   const figures = new Map<number, TableRow['cells']>([...units].map(([line, { cells }]) => [line, cells])).set(totalLine, table.totals)
   const notices = [
     ...checkUnitColumn(columns),
@@ -245,14 +242,14 @@ export async function fillWorkbook(
     ...sheets.filter((each) => each !== own && each.rows.length > 0).map(describeOtherSheet),
   ]
   const readings = [...plans].map(([column, { description }]) => `${columnName(column)} 列：${description.zh}`)
-  addNotesSheet(book, notesName ?? '', [...notices.map(({ message }) => message.zh), ...table.notes, ...readings])
+  addNotes(book, [...notices.map(({ message }) => message.zh), ...table.notes, ...readings])
   const rows = shown
     .toSorted((a, b) => a - b)
     .map((line) => ({
       line,
       isNamed: namedLines.includes(line),
       unit: units.get(line)?.key ?? null,
-      cells: columns.map((_, column) => previewText(sheet.getCell(line, column + 1))),
+      cells: columns.map((_, column) => previewText(sheet.cell(line, column))),
     }))
   const preview = {
     notices,

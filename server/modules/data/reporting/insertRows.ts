@@ -1,12 +1,23 @@
-/** Inserts rows as Excel does. ExcelJS moves the cells, but not the merged ranges and references that point to them. */
-import type exceljs from 'exceljs'
+/** Inserts rows as Excel does. hucre moves the cells, but neither grows a range that ends above them nor updates other sheets. */
+import { loadHucre } from '#platform'
+import type { FormSheet } from './formSheet.ts'
+import type { FormWorkbook } from './formWorkbook.ts'
 
-/** Rewrites every formula of a workbook, and drops its stored result. Shared formulas become separate ones. */
-export function rewriteFormulas(book: exceljs.Workbook, rewrite: (formula: string, cell: exceljs.Cell) => string): void {
-  const formulas = new Map<exceljs.Cell, string>()
-  for (const sheet of book.worksheets)
-    sheet.eachRow((row) => row.eachCell((cell) => void (cell.master === cell && cell.formula && formulas.set(cell, cell.formula))))
-  for (const [cell, formula] of formulas) cell.value = { formula: rewrite(formula, cell) }
+/** Drops the stored results of a workbook's formulas, which are those of the empty form. Shared formulas become separate ones. */
+export function resetFormulas(book: FormWorkbook): void {
+  const { a1ToR1C1, r1c1ToA1 } = loadHucre()
+  for (const sheet of book.sheets) {
+    const shared = new Map<number | undefined, string>()
+    for (const { line, column, content } of sheet.list()) {
+      if (content.formula === undefined) continue
+      Object.assign(content, { value: null, formulaResult: undefined })
+      if (content.formulaType !== 'shared') continue
+      // Only the first cell of a shared formula has its text.
+      if (content.formula) shared.set(content.formulaSharedIndex, a1ToR1C1(content.formula, line - 1, column))
+      const formula = content.formula || r1c1ToA1(shared.get(content.formulaSharedIndex) ?? '', line - 1, column)
+      Object.assign(content, { formula: formula || undefined, formulaType: undefined })
+    }
+  }
 }
 
 const reference = /"[^"]*"|(?<![\w.])((?:'[^']+'|[^\s!'"(),+\-*/=&<>:^]+)!)?(\$?[A-Z]{1,2}\$?)(\d+)(?::(\$?[A-Z]{1,2}\$?)(\d+))?(?![\w(])/g
@@ -31,46 +42,47 @@ function mapRows(text: string, map: (reference: Reference) => number): string {
   })
 }
 
-const linesOf = (range: string) => range.match(/\d+/g)?.map(Number) ?? []
-
-/** Gives new rows the styles, merged cells and formulas of the row above them. */
-function copyRow(sheet: exceljs.Worksheet, model: number, count: number): void {
-  const merges = sheet.model.merges.filter((range) => linesOf(range).every((line) => line === model))
+/** Gives new rows the height, styles, merged cells and formulas of the row above them. */
+function copyRow(sheet: FormSheet, model: number, count: number): void {
+  const { rowDefs, merges = [] } = sheet.model
+  const cells = sheet.list().filter(({ line }) => line === model)
+  const ranges = merges.filter(({ startRow, endRow }) => startRow === model - 1 && endRow === startRow)
+  const height = rowDefs?.get(model - 1)?.height
   for (let line = model + 1; line <= model + count; line += 1) {
-    sheet.getRow(line).height = sheet.getRow(model).height
-    sheet.getRow(model).eachCell({ includeEmpty: true }, (source, column) => {
-      const cell = sheet.getCell(line, column)
-      cell.style = source.style
-      if (source.master === source && source.formula)
-        cell.value = { formula: mapRows(source.formula, (each) => (each.line === model && !each.isFixed ? line : each.line)) }
-    })
-    for (const range of merges) sheet.mergeCellsWithoutStyle(range.replaceAll(/\d+/g, String(line)))
+    if (height !== undefined) rowDefs?.set(line - 1, { height })
+    for (const { column, content: source } of cells) {
+      const { content } = sheet.cell(line, column)
+      content.style = source.style ?? {}
+      if (source.formula) content.formula = mapRows(source.formula, (each) => (each.line === model && !each.isFixed ? line : each.line))
+    }
+    for (const range of ranges) sheet.merge({ ...range, startRow: line - 1, endRow: line - 1 })
   }
 }
 
 /** Inserts rows after the row `last`. A range that ends in that row grows. @param copiesLast makes them like that row */
-export function insertRows(sheet: exceljs.Worksheet, last: number, count: number, copiesLast: boolean): void {
-  const shift = ({ line, isRangeEnd }: Reference) => (line > last || (isRangeEnd && line === last) ? line + count : line)
-  rewriteFormulas(sheet.workbook, (formula, cell) =>
-    mapRows(formula, (each) => {
-      if ((each.sheet ?? cell.worksheet.name) !== sheet.name) return each.line
+export function insertRows(book: FormWorkbook, sheet: FormSheet, last: number, count: number, copiesLast: boolean): void {
+  const { name, pageSetup, conditionalRules = [], dataValidations = [] } = sheet.model
+  const shift = (text: string, ownSheet = name, grows = true) =>
+    mapRows(text, ({ sheet: target = ownSheet, line, isRangeEnd }) =>
+      target === name && (line > last || (grows && isRangeEnd && line === last)) ? line + count : line,
+    )
+  resetFormulas(book)
+  // These are computed first, and then replace what hucre makes of them.
+  const formulas = book.sheets.flatMap((each) =>
+    each.list().flatMap(({ line, content }) => {
       // A sum across the last row stays in that row.
-      return shift({ ...each, isRangeEnd: each.isRangeEnd && !(cell.worksheet === sheet && Number(cell.row) === last) })
+      const grows = each !== sheet || line !== last
+      return content.formula ? { content, formula: shift(content.formula, each.model.name, grows) } : []
     }),
   )
-  const { printArea } = sheet.pageSetup
-  if (printArea) sheet.pageSetup.printArea = mapRows(printArea, shift)
-  for (const format of (sheet as unknown as { conditionalFormattings: { ref: string }[] }).conditionalFormattings)
-    format.ref = mapRows(format.ref, shift)
-
-  const moved = sheet.model.merges.filter((range) => linesOf(range).every((line) => line > last))
-  // Unmerging clears the styles of all but the first cell.
-  const styles = new Map<exceljs.Cell, Partial<exceljs.Style>>()
-  for (let line = last + 1; line <= sheet.rowCount; line += 1)
-    sheet.getRow(line).eachCell({ includeEmpty: true }, (cell) => styles.set(cell, cell.style))
-  for (const range of moved) sheet.unMergeCells(range)
-  for (const [cell, style] of styles) cell.style = style
-  if (last < sheet.rowCount) sheet.spliceRows(last + 1, 0, ...Array.from({ length: count }, () => []))
-  for (const range of moved) sheet.mergeCellsWithoutStyle(range.replaceAll(/\d+/g, (line) => String(Number(line) + count)))
+  const ranges = [...conditionalRules, ...dataValidations, ...(book.model.namedRanges ?? [])].map((rule) => ({
+    rule,
+    range: shift(rule.range),
+  }))
+  loadHucre().insertRows(sheet.model, last, count)
+  sheet.reindex()
+  for (const { content, formula } of formulas) content.formula = formula
+  for (const { rule, range } of ranges) rule.range = range
+  if (pageSetup?.printArea) pageSetup.printArea = shift(pageSetup.printArea)
   if (copiesLast) copyRow(sheet, last, count)
 }

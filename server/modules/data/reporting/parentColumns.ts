@@ -1,8 +1,8 @@
 /** Reads and writes the columns that name the area above each unit, such as 乡镇 beside 村. */
-import type exceljs from 'exceljs'
 import type { FormColumn } from '#contract/data/reporting'
 import { isBlank } from '#modules/administration/imports'
 import { levelOf } from './formLayout.ts'
+import type { FormSheet } from './formSheet.ts'
 import type { FormTable, TableRow } from './formTable.ts'
 import { headingSeparator } from './headings.ts'
 import { namesArea, placeOf } from './matchRows.ts'
@@ -19,7 +19,7 @@ const levels = ['township', 'county', 'prefecture'] as const
 
 /** Finds the parent columns by their headings, or else by the areas written in them. @param lines the rows for units, in ascending order */
 export function findParentColumns(
-  sheet: exceljs.Worksheet,
+  sheet: FormSheet,
   columns: readonly FormColumn[],
   lines: readonly number[],
   { rows, scope }: FormTable,
@@ -28,9 +28,8 @@ export function findParentColumns(
     0,
     columns.findIndex(({ kind }) => kind === 'UNIT'),
   )
-  const cellAt = (line: number, column: number) => sheet.getCell(line, column + 1)
   function textAt(line: number, column: number): string {
-    const text = textOf(cellAt(line, column))
+    const text = textOf(sheet.cell(line, column))
     return isBlank(text) || /^(同上|〃|[.…]+)$/.test(text) ? '' : text
   }
   const known = levels.map((level) => ({ level, names: [...new Set(rows.flatMap(({ areas }) => areas[level] ?? []))] }))
@@ -47,15 +46,15 @@ export function findParentColumns(
   return {
     read: (line) =>
       parents.flatMap(({ column, labelled, end }) => {
-        if (cellAt(line, column).master === cellAt(line, unitColumn).master) return []
+        if (sheet.cell(line, column).master === sheet.cell(line, unitColumn).master) return []
         // An area that is written once and not merged also applies to the rows below it.
         const above = line <= end ? labelled.findLast((each) => each < line) : undefined
-        const text = textAt(line, column) || (above && !cellAt(above, column).isMerged ? textAt(above, column) : '')
+        const text = textAt(line, column) || (above && !sheet.cell(above, column).isMerged ? textAt(above, column) : '')
         return text === '' || placeOf(text) === placeOf(scope) ? [] : text
       }),
     write(line, { areas }) {
       for (const { column, level } of parents)
-        if (textAt(line, column) === '' && !cellAt(line, column).formula) cellAt(line, column).value = areas[level] ?? '—'
+        if (textAt(line, column) === '' && !sheet.cell(line, column).master.formula) sheet.write(line, column, areas[level] ?? '—')
     },
   }
 }

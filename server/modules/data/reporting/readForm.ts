@@ -1,9 +1,11 @@
 /** Reads an uploaded form, and converts it to .xlsx if necessary. */
-import type exceljs from 'exceljs'
 import { formLimits } from '#contract/data/reporting'
 import { fileError, listZipEntries, readWorkbook, type Sheet } from '#modules/administration/imports'
-import { assertNoTransaction, loadExceljs } from '#platform'
+import { assertNoTransaction, loadHucre } from '#platform'
 import { type FormLayout, levelOf, readLayout } from './formLayout.ts'
+import { FormSheet } from './formSheet.ts'
+import { openWorkbook, saveWorkbook } from './formWorkbook.ts'
+import { resetFormulas } from './insertRows.ts'
 
 export interface ParsedForm extends FormLayout {
   /** The form as .xlsx. */
@@ -15,26 +17,27 @@ export interface ParsedForm extends FormLayout {
 
 /** Rebuilds sheets from their texts and merged cells, for a format whose styles cannot be kept. */
 async function toPlainWorkbook(sheets: readonly Sheet[]): Promise<Buffer> {
-  const { Workbook } = loadExceljs()
-  const book = new Workbook()
+  assertNoTransaction('a workbook')
+  const plain: FormSheet[] = []
   for (const [n, { name, rows, merges, hidden }] of sheets.entries()) {
     const isUsable =
       /^(?!history$|报表-\d+$)[^*?:\\/[\]']{1,31}$/i.test(name) &&
-      book.worksheets.every((each) => each.name.toLowerCase() !== name.toLowerCase())
-    const sheet = book.addWorksheet(isUsable ? name : `报表-${n + 1}`, { state: hidden ? 'hidden' : 'visible' })
-    for (const { line, cells } of rows)
-      for (const [column, text] of cells.entries()) if (text !== '') sheet.getCell(line, column + 1).value = text
+      plain.every(({ model }) => model.name.toLowerCase() !== name.toLowerCase())
+    const sheet = new FormSheet({ name: isUsable ? name : `报表-${n + 1}`, rows: [], hidden })
     for (const { top, left, bottom, right } of merges)
-      if (bottom <= formLimits.rows && !sheet.getCell(top, left + 1).isMerged) sheet.mergeCells(top, left + 1, bottom, right + 1)
-    for (let column = 1; column <= sheet.columnCount; column += 1) sheet.getColumn(column).width = 18
+      if (bottom <= formLimits.rows) sheet.merge({ startRow: top - 1, startCol: left, endRow: bottom - 1, endCol: right })
+    let width = merges.reduce((most, { right }) => Math.max(most, right + 1), 0)
+    for (const { line, cells } of rows) {
+      width = Math.max(width, cells.length)
+      for (const [column, text] of cells.entries()) {
+        const cell = text === '' ? undefined : sheet.cell(line, column)
+        if (cell && cell.master === cell.content) sheet.write(line, column, text)
+      }
+    }
+    sheet.model.columns = Array.from({ length: width }, () => ({ width: 18 }))
+    plain.push(sheet)
   }
-  return Buffer.from(await book.xlsx.writeBuffer())
-}
-
-export async function loadWorkbook(bytes: Buffer): Promise<exceljs.Workbook> {
-  assertNoTransaction('a workbook')
-  const { Workbook } = loadExceljs()
-  return new Workbook().xlsx.load(bytes as unknown as ArrayBuffer)
+  return Buffer.from(await loadHucre().writeXlsx({ sheets: plain.map(({ model }) => loadHucre().toWriteSheet(model)) }))
 }
 
 const tooLarge = () =>
@@ -43,13 +46,24 @@ const tooLarge = () =>
     `A form can have ${formLimits.columns} columns and ${formLimits.rows} rows. Delete extra rows, columns and pictures, and upload the blank form.`,
   )
 
+/** hucre needs memory for every position up to the last cell of each row, also for empty ones. */
+const maxPositions = 5_000_000
+
+function countPositions(sheet: FormSheet): number {
+  const widths = new Map<number, number>()
+  for (const { line, column } of sheet.list()) widths.set(line, Math.max(widths.get(line) ?? 0, column + 1))
+  return widths.values().reduce((sum, width) => sum + width, sheet.lastLine + (sheet.model.columns?.length ?? 0))
+}
+
 /** Loads a sheet with its styles. Returns undefined if it could not be written again. */
-async function loadToKeep(bytes: Buffer, name: string): Promise<exceljs.Worksheet | undefined> {
+async function loadToKeep(bytes: Buffer, name: string): Promise<FormSheet | undefined> {
   try {
-    const book = await loadWorkbook(bytes)
-    await book.xlsx.writeBuffer()
-    const sheet = book.worksheets.find((each) => each.name.trim() === name)
-    return sheet !== undefined && sheet.rowCount <= formLimits.rows ? sheet : undefined
+    const book = await openWorkbook(bytes)
+    if (book.sheets.reduce((sum, each) => sum + countPositions(each), 0) > maxPositions) return undefined
+    resetFormulas(book)
+    await saveWorkbook(book)
+    const sheet = book.sheets.find(({ model }) => model.name.trim() === name)
+    return sheet !== undefined && sheet.lastLine <= formLimits.rows ? sheet : undefined
   } catch {
     return undefined
   }
@@ -80,11 +94,11 @@ export async function readForm(bytes: Buffer, fileName: string, sheetName?: stri
   const lastLine = sheet.merges.reduce((last, { bottom }) => Math.max(last, bottom), sheet.rows.at(-1)?.line ?? 0)
   if (headings.length > formLimits.columns || lastLine > formLimits.rows) throw tooLarge()
   const kept = isXlsx ? await loadToKeep(bytes, sheet.name) : undefined
-  const name = kept?.name ?? '报表'
+  const name = kept?.model.name ?? '报表'
   const others = sheets.filter((each) => each !== sheet && each.rows.length > 0)
   const workbook = kept ? bytes : await toPlainWorkbook([{ ...sheet, name }, ...others])
   // A total's formula refers to other rows; a unit's only to its own.
   const hasOwnFormula = (column: number) =>
-    [headerEnd + 1, headerEnd + 2].some((line) => new RegExp(`[A-Z]${line}\\b`).test(kept?.getCell(line, column + 1).formula ?? ''))
+    [headerEnd + 1, headerEnd + 2].some((line) => new RegExp(`[A-Z]${line}\\b`).test(kept?.find(line, column)?.formula ?? ''))
   return { ...layout, workbook, sheet: name, formulaColumns: [...headings.keys()].filter(hasOwnFormula) }
 }

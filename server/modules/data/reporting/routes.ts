@@ -11,6 +11,7 @@ import { dayOf } from '#rules'
 import { writeBriefing } from './drafts/briefing.ts'
 import { writeWorkSummary } from './drafts/workSummary.ts'
 import { fillWorkbook } from './fillForm.ts'
+import { saveWorkbook } from './formWorkbook.ts'
 import { createForm, deleteForm, getForm, getTemplate, listForms, putForm } from './forms.ts'
 import type { TableSource } from './formTable.ts'
 import { readForm } from './readForm.ts'
@@ -110,7 +111,7 @@ export function routes(services: Services): RouteHandler[] {
       async ({ node, params, body, answer }, within) => {
         const { title, template, source } = await within((ctx) => loadForFilling(ctx, node, params.formId, body))
         const { book } = await fillWorkbook({ within, dataDir, files, node }, template, source)
-        const content = Buffer.from(await book.xlsx.writeBuffer())
+        const content = await saveWorkbook(book)
         await within(audit(contract.fillForm.id, node))
         answer.bytes(content, excel, fileName([title, formatPeriod(source.period, 'zh')], 'xlsx'))
       },

@@ -1,14 +1,14 @@
 /** Writes figures into the cells of a form. A formula is never replaced, and an entry never silently. */
-import type exceljs from 'exceljs'
 import type { FormColumn, FormNotice } from '#contract/data/reporting'
 import { columnName, isBlank } from '#modules/administration/imports'
+import { loadHucre } from '#platform'
+import { type FormCell, type FormSheet, setValue } from './formSheet.ts'
 import type { FormTable, TableRow } from './formTable.ts'
 
 /** Returns the text of a cell, or of the merged range that it lies in. */
-export function textOf({ master }: exceljs.Cell): string {
-  // Despite its type, the text of a hyperlink may be a number.
-  const text: unknown = master.value === null ? '' : master.text
-  return String(text).trim()
+export function textOf({ master: { value, style } }: FormCell): string {
+  const [{ formatValue, isDateFormat }, format = ''] = [loadHucre(), style?.numFmt]
+  return typeof value === 'number' && isDateFormat(format) ? formatValue(value, format) : String(value ?? '').trim()
 }
 
 const decimalsOf = (format: string) => /\.(0+)/.exec(format)?.[1]?.length ?? 0
@@ -20,9 +20,10 @@ function formatFor(value: string | number, format = 'General'): string {
 }
 
 /** Returns a cell as the preview shows it. A formula without a result is shown as written. */
-export function previewText(cell: exceljs.Cell): string {
-  const [value, format] = [cell.formula ? cell.result : cell.value, cell.style.numFmt ?? '']
-  if (cell.formula && value === undefined) return `=${cell.formula}`
+export function previewText(cell: FormCell): string {
+  const { value, formula, style } = cell.master
+  const format = style?.numFmt ?? ''
+  if (formula && value === null && cell.master === cell.content) return `=${formula}`
   if (typeof value !== 'number' || !/^(#,##)?0(\.0{1,10})?%?$/.test(format)) return textOf(cell)
   const digits = decimalsOf(format)
   return value.toLocaleString('en-US', {
@@ -33,14 +34,14 @@ export function previewText(cell: exceljs.Cell): string {
 }
 
 /** Computes a sum over plain cells of the formula's own column. Other formulas are computed when the file is opened. */
-function sumOf({ formula, worksheet, fullAddress: { col } }: exceljs.Cell): number | undefined {
-  const [, letters, first, last] = /^SUM\(([A-Z]+)(\d+):\1(\d+)\)$/.exec(formula.replaceAll('$', '')) ?? []
-  if (letters !== columnName(col - 1)) return undefined
+function sumOf(sheet: FormSheet, { content, column }: FormCell): number | undefined {
+  const [, letters, first, last] = /^SUM\(([A-Z]+)(\d+):\1(\d+)\)$/.exec(content.formula?.replaceAll('$', '') ?? '') ?? []
+  if (letters !== columnName(column)) return undefined
   let sum = 0
-  for (let line = Number(first); line <= Math.min(Number(last), worksheet.rowCount); line += 1) {
-    const cell = worksheet.findCell(line, col)
+  for (let line = Number(first); line <= Math.min(Number(last), sheet.lastLine); line += 1) {
+    const cell = sheet.find(line, column)
     if (cell?.formula) return undefined
-    if (cell?.master === cell && typeof cell?.value === 'number') sum += cell.value
+    if (typeof cell?.value === 'number' && sheet.cell(line, column).master === cell) sum += cell.value
   }
   return Number(sum.toPrecision(14))
 }
@@ -53,27 +54,35 @@ const outcomes = {
 }
 type Outcome = [kind: keyof typeof outcomes, detail: string]
 
-function writeCell(cell: exceljs.Cell, value: string | number, format: string | undefined, keepsEntries: boolean): Outcome | undefined {
-  if (cell.master !== cell) return ['merged', cell.address]
+function writeCell(
+  sheet: FormSheet,
+  cell: FormCell,
+  value: string | number,
+  format: string | undefined,
+  keepsEntries: boolean,
+): Outcome | undefined {
+  const { content } = cell
+  if (cell.master !== content) return ['merged', cell.address]
   const before = previewText(cell)
   const isSame = (other: unknown) => other === value || Math.abs(Number(other) - Number(value)) < 1e-10
   // Cells share their style objects, so the style is replaced and not changed.
-  const style = { ...cell.style, numFmt: formatFor(value, format) }
-  if (cell.formula) {
-    const result = sumOf(cell)
-    if (result !== undefined) Object.assign(cell, { style, value: { formula: cell.formula, result } })
+  const style = { ...content.style, numFmt: formatFor(value, format) }
+  if (content.formula) {
+    const result = sumOf(sheet, cell)
+    if (result !== undefined) Object.assign(content, { style, value: result, formulaResult: result })
     return isSame(result) ? undefined : ['formula', `${cell.address} (${typeof value === 'number' ? Number(value.toFixed(6)) : value})`]
   }
-  const differs = before !== '' && !isSame(cell.value)
+  const differs = before !== '' && !isSame(content.value)
   // A text in place of a figure only says that there is none.
   if (differs && (keepsEntries || typeof value === 'string')) return isBlank(before) ? undefined : ['kept', `${cell.address} ${before}`]
-  Object.assign(cell, { style, value })
+  setValue(content, value)
+  content.style = style
   return differs ? ['replaced', `${cell.address} ${before} → ${previewText(cell)}`] : undefined
 }
 
 /** @param rows the cells by row number, with the total last */
 export function writeFigures(
-  sheet: exceljs.Worksheet,
+  sheet: FormSheet,
   rows: ReadonlyMap<number, TableRow['cells']>,
   columns: readonly FormColumn[],
   { formats }: FormTable,
@@ -81,9 +90,9 @@ export function writeFigures(
   return columns.flatMap(({ kind, keepsEntries }, column) => {
     if (kind !== 'METRIC' && kind !== 'ASKED') return []
     const results = [...rows].map(([line, cells]): Outcome | undefined => {
-      const [cell, value] = [sheet.getCell(line, column + 1), cells.get(column)]
-      if (value !== undefined) return writeCell(cell, value, formats.get(column), keepsEntries === true)
-      return cell.master !== cell || isBlank(textOf(cell)) ? undefined : ['kept', `${cell.address} ${previewText(cell)}`]
+      const [cell, value] = [sheet.cell(line, column), cells.get(column)]
+      if (value !== undefined) return writeCell(sheet, cell, value, formats.get(column), keepsEntries === true)
+      return cell.master !== cell.content || isBlank(textOf(cell)) ? undefined : ['kept', `${cell.address} ${previewText(cell)}`]
     })
     const groups = Map.groupBy(
       results.filter((each) => each !== undefined),

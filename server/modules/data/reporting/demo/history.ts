@@ -1,9 +1,10 @@
 /** Demo history: a form for each committee and government office, and a request that is waiting for approval. */
+import type { CellStyle } from 'hucre'
 import { putRequest } from '#contract/data/reporting'
 import type { Role } from '#contract/roles'
 import { findPlaces } from '#modules/directory/agencies'
 import { demoId, getDemoActor } from '#modules/directory/organisations'
-import { assertNoTransaction, type Context, hashOf, loadExceljs, type Services, sql } from '#platform'
+import { assertNoTransaction, type Context, hashOf, loadHucre, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { createForm } from '../forms.ts'
 import { readForm } from '../readForm.ts'
@@ -21,22 +22,29 @@ const forms = {
 
 async function drawForm({ title, headings }: typeof forms.party): Promise<Buffer> {
   assertNoTransaction('a workbook')
-  const { Workbook } = loadExceljs()
-  const book = new Workbook()
-  const sheet = book.addWorksheet('统计表', { pageSetup: { orientation: 'landscape', fitToPage: true, fitToHeight: 0 } })
-  sheet.columns = headings.map((_, n) => ({ width: n === 1 ? 28 : 13 }))
-  sheet.addRows([[title], ['填报单位（盖章）：'], headings, [''], ['', '合计'], ['填表人：']])
-  sheet.mergeCells(1, 1, 1, headings.length)
-  sheet.getCell(1, 1).style = { font: { size: 18, bold: true }, alignment: { horizontal: 'center' } }
   const line = { style: 'thin' } as const
-  for (const row of [3, 4, 5])
-    for (const [n] of headings.entries())
-      sheet.getCell(row, n + 1).style = {
-        font: { bold: row !== 4 },
-        alignment: { horizontal: 'center', vertical: 'middle', wrapText: true },
-        border: { top: line, bottom: line, left: line, right: line },
-      }
-  return Buffer.from(await book.xlsx.writeBuffer())
+  const tableRow = (texts: readonly string[], bold: boolean) => {
+    const style: CellStyle = {
+      font: { bold },
+      alignment: { horizontal: 'center', vertical: 'center', wrapText: true },
+      border: { top: line, bottom: line, left: line, right: line },
+    }
+    return headings.map((_, n) => ({ value: texts[n] ?? null, style }))
+  }
+  const titleStyle: CellStyle = { font: { size: 18, bold: true }, alignment: { horizontal: 'center' } }
+  const table = [tableRow(headings, true), tableRow([], false), tableRow(['', '合计'], true)]
+  const bytes = await loadHucre().writeXlsx({
+    sheets: [
+      {
+        name: '统计表',
+        pageSetup: { orientation: 'landscape', fitToPage: true, fitToHeight: 0 },
+        columns: headings.map((_, n) => ({ width: n === 1 ? 28 : 13 })),
+        rows: [[{ value: title, style: titleStyle }], ['填报单位（盖章）：'], ...table, ['填表人：']],
+        merges: [{ startRow: 0, startCol: 0, endRow: 0, endCol: headings.length - 1 }],
+      },
+    ],
+  })
+  return Buffer.from(bytes)
 }
 
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
