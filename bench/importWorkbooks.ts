@@ -1,8 +1,6 @@
 /** Generates fictitious workbooks for `npm run bench -- import`. At scale 1: 820 organisations, 14,000 members and 1,400 posts. */
-import { PassThrough } from 'node:stream'
-import { buffer } from 'node:stream/consumers'
-import exceljs from 'exceljs'
 import { checkCharacter } from '#rules'
+import { buildWorkbook } from '../server/test/fixtures/workbook.ts'
 
 export const topName = '金平县委'
 
@@ -32,15 +30,8 @@ const branchName = (n: number) => `${nameOf(n)}村党支部`
 const memberName = (n: number) => `${'李王张刘杨陈赵黄周吴'[n % 10]}${nameOf(Math.floor(n / 10)).slice(0, 2)}`
 const phoneOf = (n: number) => `198${String(n).padStart(8, '0')}`
 
-async function writeSheet(headings: string[], count: number, rowAt: (n: number) => (string | number)[]): Promise<Buffer> {
-  const stream = new PassThrough()
-  const content = buffer(stream)
-  const workbook = new exceljs.stream.xlsx.WorkbookWriter({ stream, useSharedStrings: true })
-  const sheet = workbook.addWorksheet('Sheet1')
-  sheet.addRow(['序号', ...headings]).commit()
-  for (let n = 0; n < count; n++) sheet.addRow([n + 1, ...rowAt(n)]).commit()
-  await workbook.commit()
-  return content
+function writeSheet(headings: string[], count: number, rowAt: (n: number) => (string | number)[]): Promise<Buffer> {
+  return buildWorkbook([['序号', ...headings], ...Array.from({ length: count }, (_, n) => [n + 1, ...rowAt(n)])])
 }
 
 export function organisationsWorkbook(sizes: Sizes): Promise<Buffer> {

@@ -1,10 +1,10 @@
 /** The data centre as its users see it: a question in words, pinned and exported; the dashboards; a quality finding; a form and a request. */
 import { readFile } from 'node:fs/promises'
-import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { sql, transact } from '#platform'
 import { readSheetCells } from '../../server/test/drivers/statistics.ts'
+import { buildWorkbook } from '../../server/test/fixtures/workbook.ts'
 import {
   a11yViolations,
   checkBothThemes,
@@ -160,12 +160,9 @@ test('a secretary fixes a quality finding from the task, and the finding closes'
 })
 
 test('a county uploads its form, asks the townships only for the rest, and downloads it filled', async () => {
-  const book = new exceljs.Workbook()
-  book.addWorksheet('表').addRows([['单位', '党员总数', '太阳能路灯盏数']])
+  const file = await buildWorkbook({ 表: [['单位', '党员总数', '太阳能路灯盏数']] })
   const page = await openConsole('杨志强', '/report-forms')
-  await page
-    .locator('input[type=file]')
-    .setInputFiles({ name: '路灯统计表.xlsx', mimeType: 'application/octet-stream', buffer: Buffer.from(await book.xlsx.writeBuffer()) })
+  await page.locator('input[type=file]').setInputFiles({ name: '路灯统计表.xlsx', mimeType: 'application/octet-stream', buffer: file })
   expect(await page.getByLabel('B 列指标').inputValue()).toBe('members.members')
   await checkPage(page, 'bindings')
   await page.getByRole('button', { name: '保存模板' }).click()

@@ -1,10 +1,10 @@
 /** Downloads and uploads: meeting documents on the phone, yearly exports in the console, a revocable calendar feed, and Excel imports. */
 import { readFile } from 'node:fs/promises'
-import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
 import { agencyId } from '#modules/directory/agencies'
+import { getSheet, loadWorkbook, saveWorkbook, setCell, type Workbook } from '../../server/test/readers/workbook.ts'
 import { a11yViolations, type TestSite, saveScreenshot, checkPage, createTestSite, showAllTasks, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
@@ -67,26 +67,21 @@ test('a member downloads a meeting notice on the phone, then creates and revokes
 })
 
 /** Clicks a download button and parses the workbook. */
-async function downloadWorkbook(page: Page, button: string | RegExp): Promise<exceljs.Workbook> {
+async function downloadWorkbook(page: Page, button: string | RegExp): Promise<Workbook> {
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()])
-  return new exceljs.Workbook().xlsx.readFile(await download.path())
+  return loadWorkbook(await readFile(await download.path()))
 }
 
-async function uploadWorkbook(page: Page, workbook: exceljs.Workbook, name: string): Promise<void> {
-  const buffer = Buffer.from(await workbook.xlsx.writeBuffer())
+async function uploadWorkbook(page: Page, workbook: Workbook, name: string): Promise<void> {
+  const buffer = await saveWorkbook(workbook)
   await page.locator('input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer })
-}
-
-function setCell(workbook: exceljs.Workbook, row: number, head: string, value: string): void {
-  const [sheet] = workbook.worksheets
-  if (sheet !== undefined) sheet.getCell(row, (sheet.getRow(1).values as string[]).indexOf(head)).value = value
 }
 
 test('an Excel amendment of an item is rejected if unlawful, and otherwise approved by a second head', async () => {
   const page = await site.openAs('杨立新', `/console/catalogue?q=${encodeURIComponent('高龄津贴')}`, { size: 'console' })
   const workbook = await downloadWorkbook(page, '导出 Excel')
   await page.getByRole('button', { name: '导入服务事项' }).click()
-  setCell(workbook, 2, '承诺时限', '99个工作日')
+  setCell(getSheet(workbook), 2, '承诺时限', '99个工作日')
   await uploadWorkbook(page, workbook, '事项.xlsx')
   await page.getByRole('textbox', { name: '生效日期' }).fill(addDays(dayOf(new Date()), 2))
   await page.getByRole('textbox', { name: '依据文件' }).fill('云政务发〔2026〕12号')
@@ -117,7 +112,7 @@ test('an Excel amendment of an item is rejected if unlawful, and otherwise appro
 
 test('an agency head imports past cases, corrects a failed row, finds the case and undoes the import', async () => {
   const page = await site.openAs('马国栋', '/console/past', { size: 'console' })
-  const importFile = async (filled: exceljs.Workbook, name: string) => {
+  const importFile = async (filled: Workbook, name: string) => {
     await uploadWorkbook(page, filled, name)
     await page.getByRole('button', { name: '开始校验' }).waitFor()
     const acknowledgement = page.getByRole('checkbox', { name: '我已核对' })
@@ -128,17 +123,15 @@ test('an agency head imports past cases, corrects a failed row, finds the case a
   }
   await page.getByRole('button', { name: '导入历史办件' }).click()
   const workbook = await downloadWorkbook(page, '下载模板')
-  workbook.worksheets[0]?.insertRows(2, [
+  getSheet(workbook).rows.push(
     ['JP-1', '高龄津贴', '盘老大', '', new Date('2019-03-01'), '2019/3/8', '办结', '金水河镇金水河村'],
     ['JP-2', '高龄津贴', '盘<老二>', '', '2019-03-01', '2018-03-08', '不予批准', '金水河镇金水河村'],
-  ])
+  )
   await importFile(workbook, '历年办件.xlsx')
   await checkPage(page, 'past-cases')
   const failedRows = await downloadWorkbook(page, '下载失败行')
-  expect(failedRows.worksheets[0]?.getRow(2).values).toEqual(
-    expect.arrayContaining(['盘<老二>', '不予批准', expect.stringContaining('早于收件日期')]),
-  )
-  setCell(failedRows, 2, '办结日期*', '2019-03-08')
+  expect(getSheet(failedRows).rows[1]).toEqual(expect.arrayContaining(['盘<老二>', '不予批准', expect.stringContaining('早于收件日期')]))
+  setCell(getSheet(failedRows), 2, '办结日期*', '2019-03-08')
   await page.getByRole('button', { name: '上传新文件' }).click()
   await importFile(failedRows, '改好的.xlsx')
   await page.goto(`${site.url}/console/cases?q=jp-2`)

@@ -1,9 +1,10 @@
 /** 数据导入 in the browser: an untidy roster from upload to result, and an undo from the history. */
-import exceljs from 'exceljs'
+import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { checkCharacter } from '#rules'
-import { buildWorkbook } from '../../server/test/drivers/importFile.ts'
+import { buildWorkbook } from '../../server/test/fixtures/workbook.ts'
+import { cellAt, getSheet, loadWorkbook, type Workbook } from '../../server/test/readers/workbook.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
 let site: TestSite
@@ -14,9 +15,9 @@ afterAll(() => site.close())
 
 const identityNumber = (digits: string) => digits + checkCharacter(digits)
 
-async function download(page: Page, button: string): Promise<exceljs.Workbook> {
+async function download(page: Page, button: string): Promise<Workbook> {
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()])
-  return new exceljs.Workbook().xlsx.readFile(await file.path())
+  return loadWorkbook(await readFile(await file.path()))
 }
 
 async function checkPage(page: Page, name: string): Promise<void> {
@@ -27,7 +28,7 @@ async function checkPage(page: Page, name: string): Promise<void> {
 test('an untidy roster is mapped, corrected and imported, and an earlier import is undone', { timeout: 480_000 }, async () => {
   const page = await site.openAs('杨志强', '/console/imports?kind=roster', { size: 'console' })
   const state = (text: string) => page.getByRole('status').getByText(text, { exact: true }).waitFor({ timeout: 60_000 })
-  expect((await download(page, '下载模板')).worksheets.map(({ name }) => name)).toEqual(['党员名册', '填写说明'])
+  expect((await download(page, '下载模板')).sheets.map(({ name }) => name)).toEqual(['党员名册', '填写说明'])
   await checkPage(page, 'upload')
 
   const buffer = await buildWorkbook({
@@ -64,7 +65,7 @@ test('an untidy roster is mapped, corrected and imported, and an earlier import 
   await state('已导入')
   await page.getByRole('cell', { name: '532*************' }).first().waitFor()
   await checkPage(page, 'result')
-  expect((await download(page, '下载失败行')).worksheets[0]?.getCell('A2').text).toBe('李建新')
+  expect(cellAt(getSheet(await download(page, '下载失败行')), 'A2').value).toBe('李建新')
 
   await page.getByRole('row', { name: /隔界村名册\.xlsx.*新增 2 行/ }).waitFor()
 

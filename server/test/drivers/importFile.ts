@@ -6,13 +6,12 @@
  *     await undoFile(testApp, person, done.id)
  */
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import * as imports from '#contract/administration/imports'
 import { type Context, type App, type Node, sql, transact } from '#platform'
+import { buildWorkbook, type Rows } from '../fixtures/workbook.ts'
 import { runQueuedJobs } from '../harness/passTime.ts'
 import type { Person } from '../harness/person.ts'
 
-type Rows = readonly (readonly (string | number | Date | null)[])[]
 type HasApp = { app: App }
 
 export interface ImportInput {
@@ -26,14 +25,6 @@ export interface ImportInput {
 
 /** An import with all its rows. `outcomes` has one element per row, in file order. */
 export type ImportWithRows = imports.ImportDetail & { rows: imports.ImportRow[]; outcomes: imports.RowOutcome[] }
-
-/** Builds an .xlsx from rows, or from rows by the name of their sheet. */
-export async function buildWorkbook(sheets: Rows | Record<string, Rows>): Promise<Buffer> {
-  const workbook = new exceljs.Workbook()
-  const named = (Array.isArray(sheets) ? { Sheet1: sheets } : sheets) as Record<string, Rows>
-  for (const [name, rows] of Object.entries(named)) workbook.addWorksheet(name).addRows(rows.map((row) => [...row]))
-  return Buffer.from(await workbook.xlsx.writeBuffer())
-}
 
 /** The arguments of `uploadImport`, for `person.call` or `person.refusal`. */
 export async function uploadRequest({ kind, into, file, name = '导入.xlsx', variant }: ImportInput) {

@@ -1,9 +1,9 @@
 /** Drives the annual statistics and the national roster through the API. */
-import exceljs from 'exceljs'
 import { type NationalItem, nationalItems } from '#contract/membership/national'
 import { getStatistics, getUnitTables, listCounted, lockStatistics } from '#contract/membership/statistics'
 import type { Node } from '#platform'
 import type { Person } from '../harness/person.ts'
+import { readRows } from '../readers/workbook.ts'
 
 export interface Balance {
   /** Members at the end of the year before and of this one, counted from the affiliations. */
@@ -84,9 +84,10 @@ export function buildRosterUpload(rows: readonly RosterRow[]) {
 
 /** Reads a workbook's first sheet as strings, starting with the header row. */
 export async function readSheetCells(file: unknown): Promise<string[][]> {
-  const workbook = await new exceljs.Workbook().xlsx.load(file as never)
-  const [, ...rows] = (workbook.worksheets[0]?.getSheetValues() ?? []) as (string | number | Date | undefined)[][]
+  const rows = await readRows(file)
   return rows.map((row) =>
-    Array.from(row.slice(1), (cell) => (cell instanceof Date ? cell.toISOString().slice(0, 10) : String(cell ?? ''))),
+    row
+      .slice(0, row.findLastIndex((cell) => cell !== null) + 1)
+      .map((cell) => (cell instanceof Date ? cell.toISOString().slice(0, 10) : String(cell ?? ''))),
   )
 }

@@ -1,8 +1,9 @@
 /** The county designs a form and collects it from its branches. The first three steps that take a `County` build on each other. */
-import exceljs from 'exceljs'
+import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import sharp from 'sharp'
 import { expect } from 'vitest'
+import { readRows } from '../../../server/test/readers/workbook.ts'
 import { checkPage } from '../testSite.ts'
 import type { County } from './county.ts'
 
@@ -136,11 +137,7 @@ export async function exportFormTotals(county: County): Promise<void> {
   await checkPage(desk, 'forms-totals')
 
   const [download] = await Promise.all([desk.waitForEvent('download'), click(desk, '导出汇总')])
-  const workbook = await new exceljs.Workbook().xlsx.read(await download.createReadStream())
-  const rows = workbook
-    .getWorksheet('汇总')
-    ?.getSheetValues()
-    .map((cells) => Object.values(cells ?? {}))
+  const rows = (await readRows(await readFile(await download.path()), '汇总')).map((cells) => cells.filter((cell) => cell !== null))
   expect(rows).toContainEqual(['面积（平方米）', 2, 145, 72.5, 60, 85])
   expect(rows).toContainEqual(['房屋状况', '需要维修', 1])
   expect(rows).toContainEqual(['维修项目：预算（元）', 2, 7500, 3750, 1500, 6000])

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { checkCharacter } from '#rules'
-import { buildWorkbook } from '../../../server/test/drivers/importFile.ts'
+import { buildWorkbook } from '../../../server/test/fixtures/workbook.ts'
 import { checkPage } from '../testSite.ts'
 import { type County, password, phones, press } from './people.ts'
 

@@ -9,13 +9,14 @@ import { putReminders } from '#contract/party-life/supervision'
 import { listNotifications } from '#contract/portal/notifications'
 import type { Role } from '#contract/roles'
 import { createSmsGateway } from '#modules/administration/sms'
-import { loadExceljs, sql } from '#platform'
+import { sql } from '#platform'
 import { listFormTemplates } from '#procedures'
 import { addDays, addMonths, dayOf } from '#rules'
 import { createTestApp, type TestApp } from '#test-app'
 import { designOf, publish, replyTo, visitsField } from '../../../test/drivers/forms.ts'
 import { backdatePosts } from '../../../test/drivers/gathering.ts'
 import { type Desk, deskOf } from '../../../test/fixtures/offices.ts'
+import { readRows } from '../../../test/readers/workbook.ts'
 
 let testApp: TestApp
 let county: Desk, approver: Desk, secretary: Desk, inactive: Desk, member: Desk
@@ -151,9 +152,9 @@ test('totals and export can be limited to approved replies, and the export names
   const input = { params, query: { approvedOnly: 'true' } } as const
   expect(await county.person.call(contract.getTotals, input)).toMatchObject({ counted: 1, fields: [{ numbers: { sum: 7 } }] })
   const { body } = await county.person.ask(contract.exportReplies, input)
-  const sheet = (await new (loadExceljs().Workbook)().xlsx.load(body as ArrayBuffer)).getWorksheet('明细')
-  expect(sheet?.rowCount).toBe(2)
-  expect(sheet?.getRow(2).values).toEqual(expect.arrayContaining(['甲县委 周组织', '属实']))
+  const rows = await readRows(body, '明细')
+  expect(rows).toHaveLength(2)
+  expect(rows[1]).toEqual(expect.arrayContaining(['甲县委 周组织', '属实']))
 })
 
 test('members see a new sign-up until they answer, without an inbox entry, and no standing form', async () => {

@@ -3,13 +3,14 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, afterEach, beforeAll, expect, test, describe } from 'vitest'
 import * as contract from '#contract/administration/forms'
 import { putAct } from '#contract/portal/sync'
-import { loadExceljs, setClock, sql } from '#platform'
+import { setClock, sql } from '#platform'
 import { type DesignField, type FormDesign, listFormTemplates } from '#procedures'
 import { dayOf } from '#rules'
 import { createTestApp, type Person, type TestApp, resetClock } from '#test-app'
 import { designOf, publish, replyTo, saveDraft, visitsField } from '../../../test/drivers/forms.ts'
 import { type Desk, deskAt, deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
 import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
+import { cellAt, getSheet, loadWorkbook, readRows } from '../../../test/readers/workbook.ts'
 
 let testApp: TestApp
 let county: Desk
@@ -147,9 +148,8 @@ describe('after options are retyped and a unit is changed', () => {
     const [now, before] = ['金额（万元） 第2版新增 2', '金额（元） 旧版本 5000']
     expect(await readTotals()).toEqual(['满意 第2版新增 1', '不满意 旧版本 1', now, now, before, before])
     const { body } = await county.person.ask(contract.exportReplies, { params, query: {} })
-    const sheet = (await new (loadExceljs().Workbook)().xlsx.load(body as ArrayBuffer)).getWorksheet('明细')
-    const last = sheet?.columnCount ?? 0
-    expect([1, 2, 3].map((row) => [last - 3, last - 2, last].map((column) => sheet?.getCell(row, column).value))).toEqual([
+    const rows = await readRows(body, '明细')
+    expect(rows.slice(0, 3).map((row) => [row.at(-4), row.at(-3), row.at(-1)])).toEqual([
       ['评价', '金额（万元）（第2版新增）', '金额（元）（旧版本）'],
       ['不满意', null, 5000],
       ['满意', 2, null],
@@ -183,8 +183,8 @@ describe('after options are retyped and a unit is changed', () => {
     const { fields } = await county.person.call(contract.getTotals, { params, query: {} })
     expect(fields.map(({ label }) => label)).toEqual(['面积（公顷）', '走访户数', '面积（亩）'])
     const { body } = await county.person.ask(contract.exportReplies, { params, query: {} })
-    const sheet = (await new (loadExceljs().Workbook)().xlsx.load(body as ArrayBuffer)).getWorksheet('汇总')
-    expect(sheet?.getColumn(1).values.slice(-3)).toEqual(['面积（公顷）（第2版新增）', '走访户数', '面积（亩）（旧版本）'])
+    const rows = await readRows(body, '汇总')
+    expect(rows.slice(-3).map(([label]) => label)).toEqual(['面积（公顷）（第2版新增）', '走访户数', '面积（亩）（旧版本）'])
   })
 
   test('the office can say afterwards that a meaning stayed, and a wording that returns has its earlier answers again', async () => {
@@ -260,11 +260,11 @@ test('a new version leaves earlier replies as they are, and totals and export co
   })
   expect((await county.person.call(contract.listReplies, { params, query: { q: '甲村', state: 'SUBMITTED' } })).items).toHaveLength(2)
   const { body } = await county.person.ask(contract.exportReplies, { params, query: {} })
-  const book = await new (loadExceljs().Workbook)().xlsx.load(body as ArrayBuffer)
-  expect(book.getWorksheet('汇总')?.getCell('D3').value).toBe(0.3)
-  expect(book.getWorksheet('汇总')?.getColumn(2).values).toEqual(expect.arrayContaining(['茶叶（第2版新增）', '食用油（已删除）']))
-  expect(book.getWorksheet('明细')?.getRow(2).values).toEqual(expect.arrayContaining(['李党员', 0.1, '大米、食用油', '=1+1']))
-  expect(book.getWorksheet('表1 小组片区')?.rowCount).toBe(3)
+  const book = await loadWorkbook(body)
+  expect(cellAt(getSheet(book, '汇总'), 'D3').value).toBe(0.3)
+  expect(getSheet(book, '汇总').rows.map((row) => row[1])).toEqual(expect.arrayContaining(['茶叶（第2版新增）', '食用油（已删除）']))
+  expect(getSheet(book, '明细').rows[1]).toEqual(expect.arrayContaining(['李党员', 0.1, '大米、食用油', '=1+1']))
+  expect(getSheet(book, '表1 小组片区').rows).toHaveLength(3)
 })
 
 test('a reply queued before a new version and before closing arrives in its own version', async () => {

@@ -6,10 +6,11 @@ import { getCase } from '#contract/core/cases'
 import { listNotifications } from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
 import type { Role } from '#contract/roles'
-import { loadExceljs, setClock } from '#platform'
+import { setClock } from '#platform'
 import { createTestApp, type TestApp } from '#test-app'
 import { designOf, publish, replyTo } from '../../../test/drivers/forms.ts'
 import { type Desk, deskOf } from '../../../test/fixtures/offices.ts'
+import { getSheet, loadWorkbook } from '../../../test/readers/workbook.ts'
 
 let testApp: TestApp
 let county: Desk, approver: Desk, secretary: Desk, other: Desk
@@ -90,7 +91,7 @@ test('the task and notification of a returned reply and the export name the peri
   expect(await tasksOf(secretary, replyId)).toMatchObject([{ title: { zh }, due: on('08-30') }])
   expect((await secretary.person.call(listNotifications)).items.map(({ title }) => title.zh)).toContain(zh)
   const { body } = await county.person.ask(contract.exportReplies, { params, query: {} })
-  const workbook = await new (loadExceljs().Workbook)().xlsx.load(body as ArrayBuffer)
-  expect(workbook.getWorksheet('汇总')?.getRow(2).values).toContain('全部期次')
-  expect(workbook.getWorksheet('未报送单位')?.getRow(2).values).toContain(period)
+  const workbook = await loadWorkbook(body)
+  expect(getSheet(workbook, '汇总').rows[1]).toContain('全部期次')
+  expect(getSheet(workbook, '未报送单位').rows[1]).toContain(period)
 })

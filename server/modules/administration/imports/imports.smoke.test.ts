@@ -1,6 +1,5 @@
 /** The flow that all kinds share, tried with the roster. */
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import * as imports from '#contract/administration/imports'
 import { listMyTasks } from '#contract/portal/tasks'
@@ -20,6 +19,7 @@ import {
 } from '../../../test/drivers/importFile.ts'
 import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
+import { cellAt, getSheet, loadWorkbook, saveWorkbook, setCell } from '../../../test/readers/workbook.ts'
 import { runImport } from './jobs.ts'
 import { definitions } from './kinds/index.ts'
 import { unpack } from './pack.ts'
@@ -62,28 +62,22 @@ async function storeFirstBatch(person: Person, { id, version }: imports.ImportSu
   await runImport((work) => transact(testApp.app.pool, work), testApp.app.services, id, 0)
 }
 
-const loadWorkbook = (content: unknown) => new exceljs.Workbook().xlsx.load(content as exceljs.Buffer)
-
 describe('template and upload', () => {
   test('a filled template imports with nothing left out, and has text columns, hints and lists @main', async () => {
     const person = await signIn()
     const template = await loadWorkbook(await person.call(imports.getImportTemplate, { query: { kind: 'roster' } }))
-    const sheet = template.worksheets[0]
-    expect(sheet?.getRow(1).values).toEqual(expect.arrayContaining(['姓名*', '性别']))
-    expect(sheet?.getColumn(2).numFmt).toBe('@')
-    expect(sheet?.getCell('B2').dataValidation).toMatchObject({ prompt: expect.stringContaining('18位') as string })
-    expect(sheet?.getCell('D2').dataValidation).toMatchObject({ type: 'list', formulae: ["'填写说明'!$D$5:$E$5"] })
-    expect(['D5', 'E5'].map((cell) => template.getWorksheet('填写说明')?.getCell(cell).text)).toEqual(['男', '女'])
+    const sheet = getSheet(template)
+    const validationOf = (column: string) => sheet.dataValidations?.find(({ range }) => range.startsWith(`${column}2:`))
+    expect(sheet.rows[0]).toEqual(expect.arrayContaining(['姓名*', '性别']))
+    expect(sheet.columns?.[1]?.style?.numFmt).toBe('@')
+    expect(validationOf('B')).toMatchObject({ inputMessage: expect.stringContaining('18位') as string })
+    expect(validationOf('D')).toMatchObject({ type: 'list', formula1: "'填写说明'!$D$5:$E$5" })
+    expect(['D5', 'E5'].map((cell) => cellAt(getSheet(template, '填写说明'), cell).value)).toEqual(['男', '女'])
     const [[name, number, branch] = []] = newRows(1)
-    const joinedOn = ((sheet?.getRow(1).values ?? []) as string[]).findIndex((heading) => /加入党组织|入党/.test(heading))
-    for (const [column, text] of [
-      [1, name],
-      [2, number],
-      [3, branch],
-      [joinedOn, '2005-07-01'],
-    ] as const)
-      if (sheet !== undefined) sheet.getCell(2, column).value = text
-    const done = await importFile(testApp, person, roster(Buffer.from(await template.xlsx.writeBuffer())))
+    const joinedOn = (sheet.rows[0] ?? []).findIndex((heading) => /加入党组织|入党/.test(String(heading)))
+    for (const [column, text] of [name, number, branch].entries()) setCell(sheet, 2, column, text ?? null)
+    setCell(sheet, 2, joinedOn, '2005-07-01')
+    const done = await importFile(testApp, person, roster(await saveWorkbook(template)))
     expect(done.outcomes).toEqual(['added'])
     const { sheets, notices } = await person.call(imports.getImportMapping, { params: { importId: done.id } })
     const notInTemplate = ['asOf', 'leftOn', 'diedOn']
@@ -312,18 +306,13 @@ describe('commit and undo', () => {
     const done = await importFile(testApp, person, roster(file))
     expect(await tasksOf(person)).toMatchObject([{ title: { zh: '党员名册导入：有1行失败' }, href: `/console/imports?import=${done.id}` }])
     const workbook = await loadWorkbook(await person.call(imports.getFailedImportRows, { params: { importId: done.id } }))
-    const sheet = workbook.getWorksheet('名单')
-    expect(
-      sheet
-        ?.getSheetValues()
-        .map((row) => (row as unknown[]).slice(1))
-        .slice(1),
-    ).toEqual([
+    const sheet = getSheet(workbook, '名单')
+    expect(sheet.rows).toEqual([
       [...headings, '爱好', '原行号', '失败原因'],
       [...bad.with(3, '不详'), '=1+1', '3', expect.stringContaining('不详')],
     ])
-    if (sheet !== undefined) sheet.getCell('D2').value = '2005-07-01'
-    expect((await importFile(testApp, person, roster(Buffer.from(await workbook.xlsx.writeBuffer())))).outcomes).toEqual(['added'])
+    setCell(sheet, 2, 3, '2005-07-01')
+    expect((await importFile(testApp, person, roster(await saveWorkbook(workbook)))).outcomes).toEqual(['added'])
     expect(await tasksOf(person)).toEqual([])
   })
 })

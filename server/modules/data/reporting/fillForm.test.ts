@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as contract from '#contract/data/reporting'
 import type { BodyIn } from '#contract/operation'
@@ -9,6 +8,8 @@ import { createTestApp, type Person, type TestApp } from '#test-app'
 import { withFacts } from '../../../test/drivers/analytics.ts'
 import { registerMembers } from '../../../test/drivers/membership.ts'
 import { seedOffices } from '../../../test/fixtures/offices.ts'
+import { buildWorkbook } from '../../../test/fixtures/workbook.ts'
+import { cellAt, getSheet, loadWorkbook } from '../../../test/readers/workbook.ts'
 
 const county = '532530'
 const tree = [
@@ -50,11 +51,8 @@ const uploadBytes = (body: Buffer) =>
 
 /** @param rows cells are separated by a bar, and formulas start with = */
 async function upload(...rows: string[]) {
-  const book = new exceljs.Workbook()
-  book
-    .addWorksheet('表')
-    .addRows(rows.map((row) => row.split('|').map((text) => (text.startsWith('=') ? { formula: text.slice(1) } : text))))
-  return uploadBytes(Buffer.from(await book.xlsx.writeBuffer()))
+  const cells = rows.map((row) => row.split('|').map((text) => (text.startsWith('=') ? { formula: text.slice(1) } : text)))
+  return uploadBytes(await buildWorkbook({ 表: cells }))
 }
 const save = ({ id: formId, title, level, columns, version }: contract.ReportForm, change: Partial<BodyIn<typeof contract.putForm>>) =>
   officer.call(contract.putForm, { params: { formId }, body: { title, level, columns, version, ...change } })
@@ -135,11 +133,8 @@ test('a row with a short name is filled, and no second row is added', async () =
 })
 
 test.each(['乡镇', '所属党委'])('empty rows under a township take only its villages, and added rows name theirs: %s', async (heading) => {
-  const book = new exceljs.Workbook()
-  const sheet = book.addWorksheet('表')
-  sheet.addRows([[heading, '村', '党员数'], ['铜厂乡']])
-  sheet.mergeCells('A2:A4')
-  const { rows } = await preview(await uploadBytes(Buffer.from(await book.xlsx.writeBuffer())))
+  const file = await buildWorkbook({ 表: { rows: [[heading, '村', '党员数'], ['铜厂乡']], merges: ['A2:A4'] } })
+  const { rows } = await preview(await uploadBytes(file))
   expect(rows.map(({ line, cells }) => `${line} ${cells.join()}`)).toEqual([
     '2 铜厂乡,甲村党支部,7',
     '5 金水河镇,乙村党支部,0',
@@ -192,8 +187,7 @@ test('the notice of an unknown unit suggests another level', async () => {
 
 test('a total keeps its formula, and has its result', async () => {
   const { bytes } = await fill(await upload('乡镇|党员数', '铜厂乡', '合计：|=SUM(B2:B2)'))
-  const [sheet] = (await new exceljs.Workbook().xlsx.load(bytes as never)).worksheets
-  expect(sheet?.getCell('B4').value).toEqual({ formula: 'SUM(B2:B3)', result: 7 })
+  expect(cellAt(getSheet(await loadWorkbook(bytes)), 'B4')).toMatchObject({ formula: 'SUM(B2:B3)', formulaResult: 7 })
 })
 
 test('the units are told the unit of an amount that they are asked for', async () => {

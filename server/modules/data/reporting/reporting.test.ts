@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import { strFromU8, unzipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as contract from '#contract/data/reporting'
@@ -10,7 +9,9 @@ import { withFacts } from '../../../test/drivers/analytics.ts'
 import { registerMembers } from '../../../test/drivers/membership.ts'
 import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 import { deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
+import { buildWorkbook, type Rows } from '../../../test/fixtures/workbook.ts'
 import { smallTree } from '../../../test/harness/tree.ts'
+import { cellAt, loadWorkbook, type Sheet } from '../../../test/readers/workbook.ts'
 
 const areas: Record<string, string> = { 甲镇党委: '532530102000', 甲村党支部: '532530102201', 乙村党支部: '532530102202' }
 const period = { from: '2026-01', until: '2026-05' }
@@ -30,13 +31,8 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-async function drawForm(rows: unknown[][], merges: string[] = []): Promise<Buffer> {
-  const book = new exceljs.Workbook()
-  const sheet = book.addWorksheet('表一')
-  sheet.addRows(rows)
-  for (const range of merges) sheet.mergeCells(range)
-  sheet.getCell('A1').font = { size: 18 }
-  return Buffer.from(await book.xlsx.writeBuffer())
+function drawForm(rows: Rows, merges: string[] = []): Promise<Buffer> {
+  return buildWorkbook({ 表一: { rows, merges, cells: new Map([['0,0', { style: { font: { size: 18 } } }]]) } })
 }
 const upload = (body: Buffer, name = '表.xlsx') =>
   township.call(contract.uploadForm, { params: { formId: randomUUID() }, query: { name }, body })
@@ -47,11 +43,18 @@ const bindingsOf = ({ columns }: contract.ReportForm) =>
 
 async function fill(formId: string, body: { period: typeof period } | { requestId: string } = { period }) {
   const bytes = await withFacts<Buffer>(testApp.app, () => township.ask(contract.fillForm, { params: { formId }, body }))
-  const [sheet, notes] = (await new exceljs.Workbook().xlsx.load(bytes as never)).worksheets as [exceljs.Worksheet, exceljs.Worksheet]
-  const read = (of: exceljs.Worksheet) =>
-    Array.from({ length: of.rowCount }, (_, row) =>
-      Array.from({ length: of.columnCount }, (_cell, column) => of.getCell(row + 1, column + 1))
-        .map((cell) => (cell.master === cell ? (cell.formula ? `=${cell.formula}` : cell.text) : '~'))
+  const [sheet, notes] = (await loadWorkbook(bytes)).sheets as [Sheet, Sheet]
+  const read = ({ rows, cells, merges }: Sheet) =>
+    rows.map((values, row) =>
+      values
+        .map((value, column) => {
+          const merge = merges?.find(
+            (each) => each.startRow <= row && row <= each.endRow && each.startCol <= column && column <= each.endCol,
+          )
+          if (merge && (merge.startRow !== row || merge.startCol !== column)) return '~'
+          const formula = cells?.get(`${row},${column}`)?.formula
+          return formula ? `=${formula}` : String(value ?? '')
+        })
         .join('|'),
     )
   return { sheet, rows: read(sheet), notes: read(notes) }
@@ -82,7 +85,7 @@ describe('an office’s own form', () => {
       '合计|~|10|2|10||=SUM(G5:G6)',
       '填表人：|~|~||||',
     ])
-    expect([sheet.getCell('A1').font.size, sheet.getCell('C5').value]).toEqual([18, 7])
+    expect([cellAt(sheet, 'A1').style?.font?.size, cellAt(sheet, 'C5').value]).toEqual([18, 7])
     expect(notes).toContain('统计范围：甲镇党委')
   })
 
@@ -119,21 +122,21 @@ describe('an office’s own form', () => {
   })
 
   test('grows its merged cells, print area, conditional formats and the references of other sheets with the added rows', async () => {
-    const book = new exceljs.Workbook()
-    const sheet = book.addWorksheet('表1', { pageSetup: { printArea: 'A1:D3' } })
-    sheet.addRows([['单位', '', '党员数', '两倍'], ['', '', '', { formula: 'C2*2' }], ['合计']])
-    for (const range of ['A1:B1', 'A2:B2']) sheet.mergeCells(range)
-    sheet.addConditionalFormatting({
-      ref: 'C2:C2',
-      rules: [{ type: 'cellIs', operator: 'greaterThan', formulae: [5], priority: 1, style: {} }],
+    const file = await buildWorkbook({
+      表1: {
+        rows: [['单位', '', '党员数', '两倍'], ['', '', '', { formula: 'C2*2' }], ['合计']],
+        merges: ['A1:B1', 'A2:B2'],
+        pageSetup: { printArea: 'A1:D3' },
+        conditionalRules: [{ range: 'C2:C2', type: 'cellIs', operator: 'greaterThan', formula: '5', priority: 1, style: {} }],
+      },
+      汇总: [[{ formula: '表1!C3+C3' }]],
     })
-    book.addWorksheet('汇总').addRow([{ formula: '表1!C3+C3' }])
-    const form = await upload(Buffer.from(await book.xlsx.writeBuffer()))
+    const form = await upload(file)
     expect(bindingsOf(form).slice(2)).toEqual(['members', 'KEPT'])
     const filled = await fill(form.id)
     expect(filled.rows.slice(1, 3)).toEqual(['甲村党支部|~|7|=C2*2', '乙村党支部|~|3|=C3*2'])
-    expect([filled.sheet.pageSetup.printArea, filled.notes]).toEqual(['A1:D4', ['=表1!C4+C3']])
-    expect(JSON.stringify(filled.sheet.model)).toContain('"ref":"C2:C3"')
+    expect([filled.sheet.pageSetup?.printArea, filled.notes]).toEqual(['A1:D4', ['=表1!C4+C3']])
+    expect(filled.sheet.conditionalRules).toMatchObject([{ range: 'C2:C3' }])
   })
 
   test('does not bind a column under another year', async () => {

@@ -1,6 +1,5 @@
 /** Tests civil servants from registration to departure: waiting periods, quotas and two-person approval. */
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addFact, putFile } from '#modules/intranet/cadres'
 import { getCadre, listFileLooks, putFact, putPosition, putUnit } from '#contract/intranet/cadres'
@@ -15,6 +14,7 @@ import { createCadreFile, addCadreFact } from '../../../test/drivers/cadres.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
 import { readPdf } from '../../../test/readers/pdf.ts'
 import { branchCaseRequest, caseStepRequest, takeCaseStep } from '../../../test/drivers/standing.ts'
+import { readRows } from '../../../test/readers/workbook.ts'
 
 let testApp: TestApp
 let office: Node
@@ -179,8 +179,7 @@ test("exchange and resignation affect the statistics from their effective date, 
   ])
   expect((await listUnit(to)).items).toMatchObject([{ name: '普芳', grade: { zh: '一级科员' }, retires: { month: '2028-07' } }])
   const file = await officer.call(servants.getServantFiguresBook, { params, query: { on: '2026-06-01' } })
-  const book = await new exceljs.Workbook().xlsx.load(file as ArrayBuffer)
-  expect(JSON.stringify(book.worksheets[0]?.getSheetValues())).toContain('"单位","水务局",1,1,1')
+  expect(JSON.stringify(await readRows(file))).toContain('"单位","水务局",1,1,1')
   expect((await head.call(listFileLooks, { params, query: { exports: 'yes' } })).items[0]?.paper).toBe('公务员统计')
 })
 

@@ -1,6 +1,5 @@
 /** Tests the dues of branches and their committee, on 10 June 2026 and in the following January. */
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as cases from '#contract/core/cases'
@@ -30,6 +29,7 @@ import {
 import { registerMembers } from '../../../test/drivers/membership.ts'
 import { readPdf } from '../../../test/readers/pdf.ts'
 import { type TestOrganisation, smallTree } from '../../../test/harness/tree.ts'
+import { readRows } from '../../../test/readers/workbook.ts'
 import { signForTest } from './providers.ts'
 import { expectNoLostUpdate } from '../../../test/drivers/versions.ts'
 
@@ -521,8 +521,8 @@ test('dues are remitted, confirmed to the fen, spent, published in January and r
   await addDuesEntry(clerk, branch, { kind: 'RECEIVED', remittanceId: allotted.id, fen: 2000 })
   await addDuesEntry(clerk, branch, { kind: 'USED', use: 'MATERIAL', fen: 1250, note: '订报' })
 
-  const book = await new exceljs.Workbook().xlsx.load((await clerk.call(contract.getLedger, year)) as ArrayBuffer)
-  const balances = book.worksheets[0]?.getColumn(8).values.slice(2)
+  const rows = await readRows(await clerk.call(contract.getLedger, year))
+  const balances = rows.slice(1).map((row) => row[7])
   expect(balances).toEqual([30, 30.2, 30.4, 1030.4, 0, 1000, 0, 0.01, 0, 20, 7.5])
 
   setClock(new Date('2027-01-04T09:00:00+08:00'))

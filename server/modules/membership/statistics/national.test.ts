@@ -7,9 +7,10 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { checkCharacter } from '#rules'
 import { withApproval } from '../../../test/drivers/approvals.ts'
-import { buildWorkbook, importFile, undoFile } from '../../../test/drivers/importFile.ts'
+import { importFile, undoFile } from '../../../test/drivers/importFile.ts'
 import { memberBody } from '../../../test/drivers/membership.ts'
 import { readSheetCells, type RosterRow, buildRosterUpload } from '../../../test/drivers/statistics.ts'
+import { buildWorkbook } from '../../../test/fixtures/workbook.ts'
 
 let testApp: TestApp
 let committee: Person

@@ -1,6 +1,5 @@
 /** Tests the tables by unit of a county with two townships, whose rosters are imported in January 2026. */
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getMember, putMember, transferMember } from '#contract/directory/members'
 import { putChange } from '#contract/directory/organisations'
@@ -14,6 +13,7 @@ import { importFile } from '../../../test/drivers/importFile.ts'
 import { memberBody } from '../../../test/drivers/membership.ts'
 import { fetchUnitTables, lockYear } from '../../../test/drivers/statistics.ts'
 import { smallTree } from '../../../test/harness/tree.ts'
+import { getSheet, loadWorkbook } from '../../../test/readers/workbook.ts'
 import { countJob } from './lock.ts'
 
 const town = (name: string, ...branches: string[]): TestOrganisation[] => [
@@ -182,12 +182,12 @@ test('a member who left without a recorded change fails the checks of their unit
 
 test('the workbook has a cover, a sheet for each table, and the checks', async () => {
   const file = await admin.call(getUnitTablesWorkbook, { params: paramsFor('甲县委') })
-  const workbook = await new exceljs.Workbook().xlsx.load(file as never)
-  const names = workbook.worksheets.map(({ name }) => name)
+  const workbook = await loadWorkbook(file)
+  const names = workbook.sheets.map(({ name }) => name)
   expect([names.length, names[0], names.at(-1)]).toEqual([14, '封面', '表间校核'])
-  expect(workbook.getWorksheet('表7 党员入党时间')?.getSheetValues().slice(2, 4)).toMatchObject([
-    { 1: '合计', 2: 9 },
-    { 1: '东镇', 2: 5, 3: 0, 4: 1, 5: 1, 6: 3 },
+  expect(getSheet(workbook, '表7 党员入党时间').rows.slice(1, 3)).toMatchObject([
+    { 0: '合计', 1: 9 },
+    { 0: '东镇', 1: 5, 2: 0, 3: 1, 4: 1, 5: 3 },
   ])
 })
 

@@ -5,7 +5,6 @@ import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import exceljs from 'exceljs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as audit from '#contract/portal/audit'
 import { signIn } from '#contract/portal/identity'
@@ -14,6 +13,7 @@ import type { QueryIn } from '#contract/operation'
 import { type TestApp, createTestApp, waitForOpenTransactions, type Person } from '#test-app'
 import { uploadAudit, readSecrets, sql, Witness } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
+import { cellAt, getSheet, loadWorkbook } from '../../../test/readers/workbook.ts'
 import { filesBelow } from '../../../test/static/importGraph.ts'
 import { loadZone } from '../../../zoneModules.ts'
 import { auditActionLabel } from './auditActions.ts'
@@ -181,12 +181,10 @@ describe('the auditor', () => {
       headers: auditor.headers,
     })
     expect(answer.statusCode).toBe(200)
-    const book = new exceljs.Workbook()
-    await book.xlsx.load(answer.rawPayload as unknown as exceljs.Buffer)
-    const row = book.worksheets[0]?.getRow(2)
-    expect([row?.getCell(2), row?.getCell(6)].map((cell) => [cell?.type, cell?.value])).toEqual([
-      [exceljs.ValueType.String, '=1+1'],
-      [exceljs.ValueType.String, '=HYPERLINK("http://x","看")'],
+    const sheet = getSheet(await loadWorkbook(answer.rawPayload))
+    expect([cellAt(sheet, 'B2'), cellAt(sheet, 'F2')].map(({ type, value }) => [type, value])).toEqual([
+      ['string', '=1+1'],
+      ['string', '=HYPERLINK("http://x","看")'],
     ])
     expect(await findEntries({ kind: 'EXPORTS' })).toMatchObject([{ operation: 'audit.exportEntries', rows: 1 }])
   })

@@ -1,11 +1,10 @@
 /**
- * Parses the generated files as other programs would: PDF text through its ToUnicode tables, workbooks with exceljs, calendars line by
+ * Parses the generated files as other programs would: PDF text through its ToUnicode tables, workbooks with hucre, calendars line by
  * line, and zips with every checksum.
  */
 import { createHash, randomBytes, randomUUID } from 'node:crypto'
 import { rename } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
-import exceljs from 'exceljs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { putFile } from '#contract/portal/files'
 import * as meetings from '#contract/party-life/meetings'
@@ -18,6 +17,7 @@ import * as contract from '#contract/portal/papers'
 import { particularFields, particulars, putParticulars } from '#contract/directory/particulars'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { runJobBatch, type Node, sql } from '#platform'
+import { getSheet, listFormulas, loadWorkbook, readRows } from '../../../test/readers/workbook.ts'
 import { breakLines } from './lineBreaking.ts'
 import { earlierToday } from '../../../test/drivers/gathering.ts'
 import { createTestGroup } from '../../../test/fixtures/group.ts'
@@ -231,24 +231,19 @@ describe('Excel ledgers', () => {
   test('have typed dates and numbers, a frozen header with filters, and no formulas', async () => {
     const { content, name } = await download(recorder, contract.getGatheringLedger, { organisationId: branch.id }, { year: String(year) })
     expect(name).toBe(`甲村党支部_${year}年度会议活动台账.xlsx`)
-    const book = new exceljs.Workbook()
-    await book.xlsx.load(content as unknown as exceljs.Buffer)
-    const sheet = book.getWorksheet('会议活动台账')
-    if (sheet === undefined) throw new Error('no sheet')
-    const heads = (sheet.getRow(1).values as string[]).slice(1)
-    const rows = Array.from({ length: sheet.rowCount - 1 }, (_, i) => sheet.getRow(i + 2))
-    const row = rows.find((one) => one?.getCell(heads.indexOf('名称') + 1).value === title)
-    const cell = (head: string) => row?.getCell(heads.indexOf(head) + 1)
+    const sheet = getSheet(await loadWorkbook(content), '会议活动台账')
+    const [heads = []] = sheet.rows
+    const row = sheet.rows.findIndex((values) => values[heads.indexOf('名称')] === title)
+    const cell = (head: string) => sheet.cells?.get(`${row},${heads.indexOf(head)}`)
     expect(cell('日期')?.value).toBeInstanceOf(Date)
     expect(cell('实到')?.value).toBe(4)
     expect(cell('应到')?.value).toBe(5)
-    expect(cell('名称')).toMatchObject({ type: exceljs.ValueType.String, numFmt: '@' })
-    expect(sheet.views[0]).toMatchObject({ state: 'frozen', ySplit: 1 })
+    expect(cell('名称')).toMatchObject({ type: 'string', style: { numFmt: '@' } })
+    expect(sheet.freezePane).toMatchObject({ rows: 1 })
     expect(sheet.autoFilter).toBeTruthy()
-    const formulas = rows.flatMap((one) => (one === undefined ? [] : [one])).filter((one) => (one.values as unknown[]).some(isFormula))
-    expect(formulas).toEqual([])
+    expect(listFormulas(sheet)).toEqual([])
     const duties = await download(recorder, contract.getDutyLedger, { organisationId: branch.id })
-    await new exceljs.Workbook().xlsx.load(duties.content as unknown as exceljs.Buffer)
+    await loadWorkbook(duties.content)
     expect(duties.name).toContain('应办事项台账')
   })
 
@@ -257,18 +252,12 @@ describe('Excel ledgers', () => {
     const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const organisationId = testApp.node('甲镇党委').id
     const { content } = await download(town, contract.getDutyLedger, { organisationId }, { reach: 'below' })
-    const book = new exceljs.Workbook()
-    await book.xlsx.load(content as unknown as exceljs.Buffer)
-    const [heads = [], ...rows] = (book.getWorksheet('年度汇总表')?.getSheetValues() ?? [])
-      .slice(1)
-      .map((row) => (row as unknown[]).slice(1))
+    const [heads = [], ...rows] = await readRows(content, '年度汇总表')
     expect(new Set(rows.map(([, name]) => name))).toEqual(new Set(['甲村党支部', '乙村党支部']))
     const own = rows.find(([, name]) => name === branch.name)
     expect(own?.[heads.indexOf('支部党员大会已完成')]).toBe(1)
   })
 })
-
-const isFormula = (value: unknown) => typeof value === 'object' && value !== null && 'formula' in value
 
 test('the roster, the sign-in sheet and the member list have the same order', async () => {
   const { items } = await secretary.call(listMembers, { params: { organisationId: branch.id } })

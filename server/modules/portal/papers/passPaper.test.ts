@@ -1,6 +1,5 @@
 /** Documents for floating members: the printed pass, the membership letter and the Excel list. */
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getExportFile } from '#contract/portal/exports'
 import { getFloatingList, getLetter, printPass, putFloatingListExport } from '#contract/portal/papers'
@@ -18,6 +17,7 @@ import {
 } from '../../../test/drivers/floating.ts'
 import { runQueuedJobs } from '../../../test/harness/passTime.ts'
 import { readSheetCells } from '../../../test/drivers/statistics.ts'
+import { readRows } from '../../../test/readers/workbook.ts'
 
 let testApp: TestApp
 let story: FloatingScenario
@@ -52,11 +52,9 @@ test('returns the letter as a PDF and the list as a workbook', async () => {
   const letter = await story.secretary.ask(getLetter, { params: { organisationId: story.home, registrationId } })
   expect((letter.body as Buffer).subarray(0, 5).toString()).toBe('%PDF-')
   const { body } = await story.secretary.ask(getFloatingList, { params: { organisationId: story.home } })
-  const book = new exceljs.Workbook()
-  await book.xlsx.load(body as never)
-  const sheet = book.getWorksheet('流出党员名册')
-  expect(sheet?.getRow(1).getCell(1).value).toBe('姓名')
-  expect(sheet?.rowCount).toBeGreaterThan(1)
+  const rows = await readRows(body, '流出党员名册')
+  expect(rows[0]?.[0]).toBe('姓名')
+  expect(rows.length).toBeGreaterThan(1)
 })
 
 test('an export job gives the same list as the direct download', async () => {

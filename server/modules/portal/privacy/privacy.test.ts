@@ -12,7 +12,7 @@ import { getFile } from '#contract/portal/files'
 import { requestCode, signIn } from '#contract/portal/identity'
 import * as contract from '#contract/portal/privacy'
 import { listMyTasks } from '#contract/portal/tasks'
-import { loadExceljs, sql } from '#platform'
+import { sql } from '#platform'
 import { checkCharacter } from '#rules'
 import { copyDatabase, createTestApp, type Person, runStatement, type TestApp } from '#test-app'
 import { designOf, publish, replyTo } from '../../../test/drivers/forms.ts'
@@ -21,6 +21,7 @@ import { afterRetention } from '../../../test/drivers/retention.ts'
 import { memberBody } from '../../../test/drivers/membership.ts'
 import { deskAt, deskOf, seedOffices } from '../../../test/fixtures/offices.ts'
 import { runJobToEnd } from '../../../test/harness/passTime.ts'
+import { loadWorkbook } from '../../../test/readers/workbook.ts'
 import { countPrivacyRequests, parseJournal, reapplyErasures } from './index.ts'
 
 let testApp: TestApp
@@ -87,8 +88,8 @@ async function createApplicant(name: string) {
 }
 
 async function download(person: Person): Promise<string> {
-  const book = await new (loadExceljs().Workbook)().xlsx.load((await person.call(contract.exportMyData)) as ArrayBuffer)
-  return JSON.stringify(book.worksheets.map((sheet) => [sheet.name, sheet.getSheetValues()]))
+  const book = await loadWorkbook(await person.call(contract.exportMyData))
+  return JSON.stringify(book.sheets.map(({ name, rows }) => [name, rows]))
 }
 
 test('the download has the person’s data in words, and nothing about other people @main', async () => {

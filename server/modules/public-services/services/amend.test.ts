@@ -1,6 +1,5 @@
 /** Tests catalogue amendments from an exported workbook: who may amend, what is rejected, and the effect on running cases. */
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listAgreements } from '#contract/portal/agreements'
 import { getCase, openCase } from '#contract/core/cases'
@@ -12,6 +11,7 @@ import { getItemVersions } from '#procedures/definitions'
 import { formatWorkbookError, type ItemRow } from '#procedures/services'
 import { withApproval } from '../../../test/drivers/approvals.ts'
 import { type Desk, deskAt, seedOffices } from '../../../test/fixtures/offices.ts'
+import { getSheet, loadWorkbook, saveWorkbook, setCell } from '../../../test/readers/workbook.ts'
 
 const [province, county, town, village] = ['530000000000', '532530000000', '532530102000', '532530102201']
 const allowance = 'service.old-age-allowance'
@@ -36,15 +36,11 @@ async function signInHeads() {
 /** Exports the workbook, edits cells and parses it again. Each edit is [sheet, row, column heading, new text]. */
 async function exportAndEdit(q: string, ...edits: [string, number, string, string | null][]): Promise<ItemRow[]> {
   const { body } = await head.person.ask(getCatalogueBook, { params: { agencyId: head.organisationId }, query: { q } })
-  const book = await new exceljs.Workbook().xlsx.load(body as ArrayBuffer)
-  for (const [name, line, column, text] of edits) {
-    const sheet = book.getWorksheet(name)
-    const heads = sheet?.getRow(1).values as string[]
-    if (sheet !== undefined) sheet.getCell(line, heads.indexOf(column)).value = text
-  }
+  const book = await loadWorkbook(body)
+  for (const [name, line, column, text] of edits) setCell(getSheet(book, name), line, column, text)
   const { rows, lacks } = await head.person.call(readAmendmentFile, {
     params: { agencyId: head.organisationId },
-    body: Buffer.from(await book.xlsx.writeBuffer()),
+    body: await saveWorkbook(book),
   })
   expect(lacks).toEqual([])
   return rows

@@ -1,7 +1,7 @@
 /** Ledgers with a column for each month or quarter, from the file to 党费交至 and the monthly amount. */
-import exceljs from 'exceljs'
 import { expect, test } from 'vitest'
 import type { RowProblem } from '#contract/administration/imports'
+import { buildWorkbook } from '../../../../test/fixtures/workbook.ts'
 import { checkFile } from '../spreadsheet/check.ts'
 import { allocatePayments } from './duesAmounts.ts'
 import { duesFormat } from './duesFormat.ts'
@@ -11,11 +11,7 @@ type Rows = (string | number | Date)[][]
 
 /** @param file the rows of a workbook with these merged ranges, or the text of a CSV file */
 async function read(file: Rows | string, merges: string[] = [], member = {}) {
-  const workbook = new exceljs.Workbook()
-  const sheet = workbook.addWorksheet('Sheet1')
-  sheet.addRows(typeof file === 'string' ? [] : file)
-  for (const range of merges) sheet.mergeCells(range)
-  const bytes = typeof file === 'string' ? Buffer.from(file) : Buffer.from(await workbook.xlsx.writeBuffer())
+  const bytes = typeof file === 'string' ? Buffer.from(file) : await buildWorkbook({ Sheet1: { rows: file, merges } })
   const { rows, problems } = await checkFile(duesFormat, bytes, '台账', '2027-01-15')
   const warnings: RowProblem[] = []
   const months = { joinedIn: '2005-07', arrivedIn: '', thisMonth: '2027-01', ...member }

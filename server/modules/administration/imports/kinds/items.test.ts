@@ -1,5 +1,4 @@
 /** Imports the catalogue's detailed workbook, as an administrator and as an amendment by the bureau that keeps the catalogue. */
-import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { commitImport, getFailedImportRows, getImportMapping, putImportRow, uploadImport } from '#contract/administration/imports'
 import { getCatalogueBook, getItemRecord } from '#contract/public-services/catalogue'
@@ -16,6 +15,7 @@ import {
   uploadRequest,
 } from '../../../../test/drivers/importFile.ts'
 import { type Desk, deskAt, seedOffices } from '../../../../test/fixtures/offices.ts'
+import { getSheet, loadWorkbook, saveWorkbook, setCell } from '../../../../test/readers/workbook.ts'
 
 const province = '530000000000'
 let testApp: TestApp
@@ -34,16 +34,15 @@ afterAll(() => testApp.close())
 /** Exports the matching items. An edit is [sheet, row, heading, text]; a new heading adds a column, and a name alone removes its sheet. */
 async function exportItems(q: string, ...edits: ([string, number, string, string | null] | [string])[]): Promise<Buffer> {
   const { body } = await head.person.ask(getCatalogueBook, { params: { agencyId: head.organisationId }, query: q === '' ? {} : { q } })
-  const book = await new exceljs.Workbook().xlsx.load(body as ArrayBuffer)
+  const book = await loadWorkbook(body)
   for (const [name, line, heading = '', text] of edits) {
-    const sheet = book.getWorksheet(name) as exceljs.Worksheet
-    const headings = sheet.getRow(1).values as string[]
-    const column = headings.includes(heading) ? headings.indexOf(heading) : headings.length
-    sheet.getCell(1, column).value = heading
-    if (line === undefined) book.removeWorksheet(sheet.id)
-    else sheet.getCell(line, column).value = text
+    const sheet = getSheet(book, name)
+    const [headings = []] = sheet.rows
+    if (!headings.includes(heading)) setCell(sheet, 1, headings.length, heading)
+    if (line === undefined) book.sheets = book.sheets.filter((each) => each !== sheet)
+    else setCell(sheet, line, heading, text ?? null)
   }
-  return Buffer.from(await book.xlsx.writeBuffer())
+  return saveWorkbook(book)
 }
 
 const preview = (file: ImportInput['file']) => previewFile(testApp, admin, { kind: 'items', into: testApp.node('省委'), file })

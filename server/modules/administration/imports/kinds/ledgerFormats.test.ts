@@ -1,6 +1,6 @@
 /** Headings, titles and neighbouring columns that change the meaning of a cell. */
 import { expect, test } from 'vitest'
-import { buildWorkbook } from '../../../../test/drivers/importFile.ts'
+import { buildWorkbook } from '../../../../test/fixtures/workbook.ts'
 import type { ImportFormat } from '../definition.ts'
 import { checkFile } from '../spreadsheet/check.ts'
 import { areasFormat } from './areasFormat.ts'

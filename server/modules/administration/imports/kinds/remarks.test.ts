@@ -1,5 +1,5 @@
-import exceljs from 'exceljs'
 import { expect, test } from 'vitest'
+import { buildWorkbook } from '../../../../test/fixtures/workbook.ts'
 import type { ImportFormat } from '../definition.ts'
 import { updateFormat } from '../rosterUpdate/format.ts'
 import { checkFile } from '../spreadsheet/check.ts'
@@ -11,11 +11,8 @@ import { floatingInFormat } from './floatingInFormat.ts'
 async function read<Value>(format: ImportFormat<Value>, cells: Record<string, string>) {
   const row = { 姓名: '张三', 身份证号: '610722199501012407', ...cells }
   const levels = [0, 1].map((level) => Object.keys(row).map((heading) => heading.split('/')[level] ?? ''))
-  const workbook = new exceljs.Workbook()
-  const sheet = workbook.addWorksheet('台账')
-  sheet.addRows([...levels, Object.values(row)])
-  sheet.mergeCells('A1:A2')
-  return (await checkFile(format, Buffer.from(await workbook.xlsx.writeBuffer()), '台账.xlsx', '2026-08-10')).rows[0]
+  const file = await buildWorkbook({ 台账: { rows: [...levels, Object.values(row)], merges: ['A1:A2'] } })
+  return (await checkFile(format, file, '台账.xlsx', '2026-08-10')).rows[0]
 }
 
 const guest = { 原党支部: '甲村党支部', 报到日期: '2026-01-05' }

@@ -1,6 +1,6 @@
-import exceljs from 'exceljs'
 import { expect, test } from 'vitest'
 import { checkCharacter } from '#rules'
+import { buildWorkbook } from '../../../../test/fixtures/workbook.ts'
 import { parseAmount, parseDate } from '../spreadsheet/cells.ts'
 import { checkFile } from '../spreadsheet/check.ts'
 import { parseRow } from '../spreadsheet/tables.ts'
@@ -11,7 +11,6 @@ const today = '2026-06-01'
 const [first, second, third] = ['532530196003129036', '532530196103129025', '532530196203129014']
 const parse = (cells: Record<string, string>) =>
   parseRow(rosterFormat, { sheet: 'S', line: 2, cells: { name: '测甲', identityNumber: first, ...cells } }, today)
-const bytesOf = async (book: exceljs.Workbook) => Buffer.from(await book.xlsx.writeBuffer())
 
 test.each([
   ['1985.3.12', '1985-03-12'],
@@ -75,33 +74,36 @@ test.each<[Record<string, string>, string, string]>([
 })
 
 test('an untidy workbook gives all its members, and names everything that is left out', async () => {
-  const book = new exceljs.Workbook()
-  book.addWorksheet('封面').addRow(['填表说明'])
-  const village = book.addWorksheet('Sheet2')
   const header = [
     ['党员姓名', '身份证', '联系电话', null, '入党时间', '爱好'],
     [null, null, '手机号', '固定电话'],
   ]
-  village.addRows([
+  const village = [
     ['2026年隔界村党支部党员花名册'],
     ...header,
     ['测一', first, 19_900_770_000, '0873-5220000', 1985.3, '象棋'],
     ...header,
     ['测二', second, null, null, 1985.1],
     ['合计', 2],
-  ])
-  for (const range of ['A1:F1', 'A2:A3', 'B2:B3', 'C2:D2']) village.mergeCells(range)
-  book.addWorksheet('龙骨村党支部').addRows([
-    ['身份证号', '姓名', '联系方式'],
-    [third, '测三', '8735220000'],
-    [first, '测一'],
-  ])
-  book.addWorksheet('旧表', { state: 'hidden' }).addRows([
-    ['身份证号', '姓名'],
-    [second, '测二'],
-  ])
+  ]
+  const file = await buildWorkbook({
+    封面: [['填表说明']],
+    Sheet2: { rows: village, merges: ['A1:F1', 'A2:A3', 'B2:B3', 'C2:D2'] },
+    龙骨村党支部: [
+      ['身份证号', '姓名', '联系方式'],
+      [third, '测三', '8735220000'],
+      [first, '测一'],
+    ],
+    旧表: {
+      rows: [
+        ['身份证号', '姓名'],
+        [second, '测二'],
+      ],
+      hidden: true,
+    },
+  })
 
-  const { rows, problems } = await checkFile(rosterFormat, await bytesOf(book), 'a.xlsx', today)
+  const { rows, problems } = await checkFile(rosterFormat, file, 'a.xlsx', today)
   expect(rows).toMatchObject([
     { name: '测一', branch: '隔界村党支部', phone: '19900770000', landline: '0873-5220000', joinedOn: '1985-03' },
     { name: '测三', branch: '龙骨村党支部', landline: '08735220000' },
@@ -132,15 +134,13 @@ test('a valid number that ends in 000 is read, unless the column shows that Exce
 })
 
 test('the name and number of a sponsor or relative are not taken for those of the member', async () => {
-  const book = new exceljs.Workbook()
-  const sheet = book.addWorksheet('名册')
-  sheet.addRows([
+  const table = [
     ['入党介绍人', null, '党员信息', null, '联系电话（家属）'],
     ['姓名', '手机号', '姓名', '身份证号'],
     ['介绍甲', '19900770001', '测一', first, '19900770002'],
-  ])
-  for (const range of ['A1:B1', 'C1:D1', 'E1:E2']) sheet.mergeCells(range)
-  const { rows } = await checkFile(rosterFormat, await bytesOf(book), 'a.xlsx', today)
+  ]
+  const file = await buildWorkbook({ 名册: { rows: table, merges: ['A1:B1', 'C1:D1', 'E1:E2'] } })
+  const { rows } = await checkFile(rosterFormat, file, 'a.xlsx', today)
   expect(rows).toEqual([{ name: '测一', identityNumber: first, gender: '1', bornOn: '1960-03-12' }])
 })
 

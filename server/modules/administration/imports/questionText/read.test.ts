@@ -1,9 +1,9 @@
 import { Document, Packer, Paragraph, Table, TableCell, TableRow, TextRun } from 'docx'
-import exceljs from 'exceljs'
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { gradeResponse } from '#contract/party-life/quiz'
 import { DomainError } from '#platform'
+import { buildWorkbook } from '../../../../test/fixtures/workbook.ts'
 import { questionsFormat } from '../kinds/questionsFormat.ts'
 import { checkFile } from '../spreadsheet/check.ts'
 import { readNumbered } from './numbered.ts'
@@ -176,12 +176,10 @@ test('numeric keys count from 0 if one of them is 0', async () => {
 })
 
 test('percentages, fractions and dates are read as Excel shows them', async () => {
-  const workbook = new exceljs.Workbook()
-  const sheet = workbook.addWorksheet('题')
-  sheet.addRow(['题干', 'A', 'B', 'C', '答案'])
-  const row = sheet.addRow(['题', 0.005, 2 / 3, new Date('2026-07-01'), 'A'])
-  for (const [n, format] of ['0.0%', '# ?/?', 'm"月"d"日"'].entries()) row.getCell(n + 2).numFmt = format
-  expect(await read(Buffer.from(await workbook.xlsx.writeBuffer()), 'a.xlsx')).toEqual(['题/0.5%,2/3,7月1日/A'])
+  const shown = (value: number | Date, numFmt: string) => ({ value, style: { numFmt } })
+  const row = ['题', shown(0.005, '0.0%'), shown(2 / 3, '# ?/?'), shown(new Date('2026-07-01'), 'm"月"d"日"'), 'A']
+  const file = await buildWorkbook({ 题: [['题干', 'A', 'B', 'C', '答案'], row] })
+  expect(await read(file, 'a.xlsx')).toEqual(['题/0.5%,2/3,7月1日/A'])
 })
 
 test('a Word file is read with automatic numbers, a coloured key, an underlined blank and tables', async () => {

@@ -1,12 +1,12 @@
 /** Number formats, fonts, comments and pictures of one workbook, as .xlsx and as the .xls that LibreOffice saves. */
 import { execFileSync } from 'node:child_process'
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import exceljs from 'exceljs'
 import sharp from 'sharp'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { buildWorkbook, type Rows } from '../../../../test/fixtures/workbook.ts'
 import { hasLibreOffice } from '../../../../test/services/libreOffice.ts'
 import { readWorkbook } from './read.ts'
 import { applyMapping, proposeMapping } from './tables.ts'
@@ -26,37 +26,31 @@ const longTexts = ['a'.repeat(9000), '党'.repeat(9000), '末']
 let folder: string
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'yigongli-formats-'))
-  const book = new exceljs.Workbook()
-  const add = (name: string, values: exceljs.CellValue[]) => {
-    const sheet = book.addWorksheet(name)
-    sheet.addRows([['名称', '内容'], ...values.map((value) => ['甲', value])])
-    return sheet
-  }
-  const formatted = add('数字', [])
-  for (const [value, code] of numbers) formatted.addRow(['甲', value]).getCell(2).numFmt = code
-  add('长文', longTexts)
-  const fonts = add('字体', [
+  const table = (values: Rows[number]): Rows => [['名称', '内容'], ...values.map((value) => ['甲', value])]
+  const fonts = table([
     {
       richText: [
-        { text: '300', font: { strike: true } },
+        { text: '300', font: { strikethrough: true } },
         { text: '500元', font: { size: 11 } },
       ],
     },
     { richText: [{ text: '3×10' }, { text: '4', font: { vertAlign: 'superscript' } }] },
-    '已取消',
-    '待定',
+    { value: '已取消', style: { font: { strikethrough: true } } },
+    { value: '待定', comment: { text: '以文件为准' } },
     '如图',
   ])
-  fonts.getCell('B4').font = { strike: true }
-  fonts.getCell('B5').note = '以文件为准'
   const png = await sharp({ create: { width: 4, height: 4, channels: 3, background: 'red' } })
     .png()
     .toBuffer()
-  fonts.addImage(book.addImage({ base64: png.toString('base64'), extension: 'png' }), {
-    tl: { col: 1.5, row: 5.5 },
-    ext: { width: 4, height: 4 },
+  const book = await buildWorkbook({
+    数字: table(numbers.map(([value, numFmt]) => ({ value, style: { numFmt } }))),
+    长文: table(longTexts),
+    字体: {
+      rows: fonts,
+      images: [{ data: png, type: 'png', anchor: { from: { row: 5, col: 1, rowOff: 10, colOff: 30 } }, width: 4, height: 4 }],
+    },
   })
-  await book.xlsx.writeFile(join(folder, 'a.xlsx'))
+  await writeFile(join(folder, 'a.xlsx'), book)
   if (hasLibreOffice)
     execFileSync('soffice', [`-env:UserInstallation=${pathToFileURL(folder).href}`, '--headless', '--convert-to', 'xls', 'a.xlsx'], {
       cwd: folder,

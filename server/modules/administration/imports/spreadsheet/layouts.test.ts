@@ -1,11 +1,11 @@
 /** Known records in random layouts, and random damage to valid files. */
 import { readFile } from 'node:fs/promises'
-import exceljs from 'exceljs'
 import * as fc from 'fast-check'
 import { unzipSync, zipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { DomainError } from '#platform/errors'
 import { checkCharacter } from '#rules'
+import { buildWorkbook } from '../../../../test/fixtures/workbook.ts'
 import { rosterFormat } from '../kinds/rosterFormat.ts'
 import { checkFile } from './check.ts'
 import { readWorkbook } from './read.ts'
@@ -34,11 +34,7 @@ const writers = {
     Buffer.from(
       `<Workbook xmlns="x"><Worksheet ss:Name="S">${table.map((row) => `<Row>${row.map(xmlCell).join('')}</Row>`).join('')}</Worksheet></Workbook>`,
     ),
-  async xlsx(table: Table) {
-    const book = new exceljs.Workbook()
-    book.addWorksheet('名册').addRows(table)
-    return Buffer.from(await book.xlsx.writeBuffer())
-  },
+  xlsx: (table: Table) => buildWorkbook({ 名册: table }),
 }
 
 const member = fc.record({

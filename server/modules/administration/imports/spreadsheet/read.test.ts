@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises'
-import exceljs from 'exceljs'
 import { strToU8, zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { DomainError } from '#platform'
+import { buildWorkbook } from '../../../../test/fixtures/workbook.ts'
 import { limits, readWorkbook } from './read.ts'
 import { applyMapping, proposeMapping } from './tables.ts'
 
@@ -43,10 +43,9 @@ describe('.xlsx', () => {
   })
 
   test('rich text, formula results and long numbers are read as text', async () => {
-    const book = new exceljs.Workbook()
     const name = { richText: [{ text: '岩' }, { text: '温', font: { bold: true } }] }
-    book.addWorksheet('名册').addRow([name, { formula: 'Z1', result: '53X' }, 532_530_196_003_129_000, 19_900_770_000, 0.1 + 0.2])
-    expect(await cellsOf(Buffer.from(await book.xlsx.writeBuffer()))).toEqual([['岩温', '53X', '5.32530E+17', '19900770000', '0.3']])
+    const row = [name, { formula: 'Z1', formulaResult: '53X' }, 532_530_196_003_129_000, 19_900_770_000, 0.1 + 0.2]
+    expect(await cellsOf(await buildWorkbook({ 名册: [row] }))).toEqual([['岩温', '53X', '5.32530E+17', '19900770000', '0.3']])
   })
 })
 

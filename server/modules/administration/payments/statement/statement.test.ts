@@ -1,5 +1,4 @@
 /** Bank statements of a branch whose members each owe 10 元 a month since April 2026. */
-import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { bookStatement, correctStatement, matchStatement } from '#contract/administration/payments'
 import { getAccount } from '#contract/membership/dues'
@@ -7,6 +6,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { createTestApp, type Person, type TestApp } from '#test-app'
 import { hashOf, type Node, setClock, sql, uuidFromHash } from '#platform'
 import { addDuesEntry, appointDuesClerks, assessDues, collectDues } from '../../../../test/drivers/dues.ts'
+import { buildWorkbook, type Rows } from '../../../../test/fixtures/workbook.ts'
 
 const names = ['李春花', '王伟', '王伟', '赵小明', '周红', '阿依·古丽']
 let testApp: TestApp
@@ -130,12 +130,7 @@ test('failed transactions, other currencies, decimal commas and missing amounts 
   expect([lines, skipped.map(({ why }) => why.zh.slice(0, 2))]).toEqual([[], ['交易', '币种', '金额', '金额']])
 })
 
-async function workbook(rows: unknown[][]): Promise<Buffer> {
-  const file = new exceljs.Workbook()
-  file.addWorksheet('说明').addRow(['本明细仅供参考'])
-  file.addWorksheet('明细').addRows(rows)
-  return Buffer.from(await file.xlsx.writeBuffer())
-}
+const workbook = (rows: Rows) => buildWorkbook({ 说明: [['本明细仅供参考']], 明细: rows })
 
 test.each([
   [
@@ -207,10 +202,9 @@ const wechat = (...rows: string[]) => [wechatHeader, ...rows].join('\n')
 const states = ({ lines }: Statement) => lines.map(({ state }) => state)
 
 test('a transfer on two sheets with the same time and reference is offered once', async () => {
-  const file = new exceljs.Workbook()
   const row = [new Date('2026-06-03T09:30:15Z'), '转账', '阿依·古丽', '收入', 10, '已收钱', '10005001']
-  for (const name of ['六月', '二季度']) file.addWorksheet(name).addRows([wechatHeader.split(','), row])
-  expect(await match(Buffer.from(await file.xlsx.writeBuffer()))).toMatchObject({
+  const rows = [wechatHeader.split(','), row]
+  expect(await match(await buildWorkbook({ 六月: rows, 二季度: rows }))).toMatchObject({
     lines: [{ sheet: '六月', fen: 1000, time: '09:30:15', state: 'MATCHED' }],
     skipped: [{ sheet: '二季度', line: 2, why: { zh: expect.stringContaining('“六月”第 2 行') } }],
   })
@@ -220,13 +214,11 @@ test.each([
   ['balances', ['余额'], [[110], [120]]],
   ['nothing to tell equal transfers apart', [], [[], []]],
 ])('a copied sheet with %s keeps both equal transfers and preselects no copy', async (_name, header, cells) => {
-  const file = new exceljs.Workbook()
   const rows = [
     ['交易日期', '对方户名', '存入金额', '取出金额', ...header],
     ...cells.map((rest) => ['20260603', '阿依·古丽', 10, '', ...rest]),
   ]
-  for (const name of ['明细', '副本']) file.addWorksheet(name).addRows(rows)
-  const { lines } = await match(Buffer.from(await file.xlsx.writeBuffer()))
+  const { lines } = await match(await buildWorkbook({ 明细: rows, 副本: rows }))
   const statesOn = (name: string) => lines.filter(({ sheet }) => sheet === name).map(({ state }) => state)
   expect([statesOn('明细'), statesOn('副本')]).toEqual([
     ['MATCHED', 'MATCHED'],

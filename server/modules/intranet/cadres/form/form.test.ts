@@ -1,7 +1,7 @@
-import exceljs from 'exceljs'
 import { describe, expect, test } from 'vitest'
 import { findMisplacedFields, fullForm, createPortrait, typicalForm, watermark } from '../../../../test/fixtures/approvalForm.ts'
 import { readPdf } from '../../../../test/readers/pdf.ts'
+import { getSheet, loadWorkbook } from '../../../../test/readers/workbook.ts'
 import { formAsExcel } from './excel.ts'
 import { layOutForm } from './layout.ts'
 import { formAsLrmx, readLrmx } from './lrmx.ts'
@@ -12,15 +12,13 @@ const stripSpaces = (text: string) => text.replaceAll(/\s/g, '')
 
 describe('the printable form', () => {
   test('the Excel file has every field in order, uses A4, and never turns text into a formula', async () => {
-    const book = new exceljs.Workbook()
-    await book.xlsx.load((await formAsExcel({ ...typicalForm, reason: '=1+1' }, watermark)) as unknown as exceljs.Buffer)
-    const texts: unknown[] = []
-    book.worksheets[0]?.eachRow((row) => row.eachCell((cell) => void (cell.master === cell && texts.push(cell.value))))
+    const sheet = getSheet(await loadWorkbook(await formAsExcel({ ...typicalForm, reason: '=1+1' }, watermark)))
+    const texts = sheet.rows.flat()
     expect(findMisplacedFields(stripSpaces(texts.join('')))).toEqual([])
     expect(texts).toEqual(expect.arrayContaining(['1975.03\n（51岁）', '2021.06--', '=1+1', '48', watermark]))
     // No age is shown for a deceased relative.
     expect(texts).not.toContain('78')
-    expect(book.worksheets[0]?.pageSetup).toMatchObject({ paperSize: 9, fitToWidth: 1 })
+    expect(sheet.pageSetup).toMatchObject({ paperSize: 'a4', fitToWidth: 1 })
   })
 
   test('the PDF of the fullest form has two pages, every field in order and every career line', async () => {

@@ -1,6 +1,5 @@
 /** Tests loading a county into an empty office, and finding and exporting what was loaded. */
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import { unzipSync, zipSync } from 'fflate'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { commitImport, undoImport, uploadImport } from '#contract/administration/imports'
@@ -17,6 +16,7 @@ import { addCadreFact, createCadreFile } from '../../../../test/drivers/cadres.t
 import { commitPreview, importFile, previewFile, readImport, undoFile, uploadRequest } from '../../../../test/drivers/importFile.ts'
 import { readPdf } from '../../../../test/readers/pdf.ts'
 import { editorElements, editorFile, positionRows, readWord, rosterRows } from '../../../../test/fixtures/personnel.ts'
+import { readRows } from '../../../../test/readers/workbook.ts'
 import { readElements } from '../form/lrmx.ts'
 import { expectNoLostUpdate } from '../../../../test/drivers/versions.ts'
 
@@ -230,9 +230,7 @@ test('the roster and the forms are exported, and the exported lists import again
   const order = /甲县财政局（3人）.*杨建国.*邓志强.*马丽娟.*甲县审计局（2人）.*张德贵.*勐拉镇（3人）/s
   expect(readWord(await rosterAs('docx'))).toMatch(order)
   expect(readPdf(await rosterAs('pdf')).text).toMatch(order)
-  const book = new exceljs.Workbook()
-  await book.xlsx.load((await rosterAs('xlsx')) as unknown as exceljs.Buffer)
-  expect(book.worksheets[0]?.getRow(2).values).toEqual(expect.arrayContaining(['甲县财政局', '杨建国', '1967.03']))
+  expect((await readRows(await rosterAs('xlsx')))[1]).toEqual(expect.arrayContaining(['甲县财政局', '杨建国', '1967.03']))
   const servants = await download(officer.ask(getServantsBook, { params, query: {} }))
   const again = await previewFile(testApp, officer, input('servants', servants))
   const ownRoster = await previewFile(testApp, officer, input('cadres', await rosterAs('xlsx')))

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { buffer } from 'node:stream/consumers'
-import exceljs from 'exceljs'
 import { expect, test } from 'vitest'
+import { loadWorkbook } from '../../../../test/readers/workbook.ts'
 import { type SheetLayout, streamWorkbook } from '../ledgers.ts'
 
 type Cell = string | number | Date | null
@@ -18,8 +18,8 @@ async function* batchesOf(...batches: Cell[][]): AsyncGenerator<Cell[]> {
 
 /** @returns the first column of each sheet, by sheet name */
 async function readColumns(content: AsyncIterable<Buffer>): Promise<Record<string, unknown[]>> {
-  const { worksheets } = await new exceljs.Workbook().xlsx.load((await buffer(content)) as never)
-  return Object.fromEntries(worksheets.map((sheet) => [sheet.name, sheet.getColumn(1).values.slice(1)]))
+  const { sheets } = await loadWorkbook(await buffer(content))
+  return Object.fromEntries(sheets.map(({ name, rows }) => [name, rows.map(([first]) => first)]))
 }
 
 test('rows beyond the limit of a sheet continue on further sheets, each with the header', async () => {

@@ -1,6 +1,5 @@
 /** Local standards in a county without the demo: the form, the import, the guide, search, papers and tasks. */
 import { randomUUID } from 'node:crypto'
-import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { demoPerson } from '#modules/core/cases'
 import { getProcedurePaper } from '#contract/core/procedures'
@@ -17,6 +16,7 @@ import { importFile, undoFile } from '../../../../test/drivers/importFile.ts'
 import { expectNoLostUpdate } from '../../../../test/drivers/versions.ts'
 import { type Desk, deskAt, readLastStepDocument, seedOffices } from '../../../../test/fixtures/offices.ts'
 import { readPdf } from '../../../../test/readers/pdf.ts'
+import { readRows } from '../../../../test/readers/workbook.ts'
 import { seedStandards } from '../demo/standards.ts'
 import { findForeignPlace } from './sourcePlace.ts'
 
@@ -252,9 +252,8 @@ test('the list of items and the workbook mark built-in items until the catalogue
   expect((await testApp.stranger.call(listItems, { query })).items[0]).toMatchObject({ isConfirmed: false })
   const url = placeOf(getCatalogueBook).replace(':agencyId', bureau.organisationId)
   const response = await testApp.app.http.inject({ url, query, headers: bureau.person.headers })
-  const book = await new exceljs.Workbook().xlsx.load(new Uint8Array(response.rawPayload).buffer)
   expect(decodeURIComponent(String(response.headers['content-disposition']))).toContain('尚未经本地核对')
-  expect(JSON.stringify(book.getWorksheet('说明')?.getSheetValues())).toContain('尚未经本地核对')
+  expect(JSON.stringify(await readRows(response.rawPayload, '说明'))).toContain('尚未经本地核对')
 })
 
 test('built-in guides say that they are unchecked until the catalogue is confirmed, unlike an item of the office', async () => {
