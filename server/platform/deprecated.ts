@@ -1,4 +1,6 @@
 /** The names that these exports had in earlier releases, for code outside this repository. */
+import { createRequire } from 'node:module'
+import type exceljs from 'exceljs'
 import { sql } from './db/database.ts'
 import type { Context } from './db/context.ts'
 import { projectionStatus } from './events/projections.ts'
@@ -185,3 +187,6 @@ export const listAudit = (ctx: Context, county: string, subjectId: string, limit
     select county, id, to_char(at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US') as at, operation, account_id, actor_name, post_id,
       post_role, purpose, subject_id, row_count as rows
     from platform.audit a where county = ${county} and subject_id = ${subjectId} order by a.at desc limit ${limit}`)
+
+/** @deprecated Use `loadHucre` or `writeXlsx`. */
+export const loadExceljs = (): typeof exceljs => createRequire(import.meta.url)('exceljs')

@@ -172,7 +172,6 @@ export { opaqueArray, insert, put, relation, save, update, type TableRow } from 
 export { advisoryLock } from './db/advisoryLock.ts'
 export { checkIdempotency } from './db/idempotency.ts'
 export {
-  loadExceljs,
   loadFontkit,
   loadHucre,
   loadMediabunny,

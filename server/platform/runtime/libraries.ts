@@ -3,7 +3,6 @@
  * They use `require`, which caches and is synchronous. server/startupImports.slow.test.ts fails if a start loads one of these libraries.
  */
 import { createRequire } from 'node:module'
-import type exceljs from 'exceljs'
 import type * as fontkit from 'fontkit'
 import type * as hucre from 'hucre'
 import type * as mediabunny from 'mediabunny'
@@ -16,7 +15,6 @@ import type * as webPush from 'web-push'
 
 const require = createRequire(import.meta.url)
 
-export const loadExceljs = (): typeof exceljs => require('exceljs')
 export const loadFontkit = (): typeof fontkit => require('fontkit')
 export const loadHucre = (): typeof hucre => require('hucre')
 export const loadMediabunny = (): typeof mediabunny => require('mediabunny')

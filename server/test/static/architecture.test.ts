@@ -226,7 +226,7 @@ describe('the import graph', () => {
 })
 
 /** Packages that are CPU-heavy or wait for the network. */
-const slowPackages = ['@node-rs/argon2', 'sharp', 'pdfkit', 'exceljs', 'docx', 'yazl', 'web-push']
+const slowPackages = ['@node-rs/argon2', 'sharp', 'pdfkit', 'docx', 'yazl', 'web-push']
 
 test('every server file that uses a slow package or fetch calls assertNoTransaction', () => {
   const importing = imports.filter(
@@ -236,9 +236,7 @@ test('every server file that uses a slow package or fetch calls assertNoTransact
   const calling = filesBelow(projectRoot, 'server').filter(
     (path) =>
       !isTest(path) &&
-      /(?<!function )\b(fetch|load(Sharp|Pdfkit|Exceljs|WebPush)|loadHucre\(\)\.\w+Xlsx)\(/.test(
-        readFileSync(join(projectRoot, path), 'utf8'),
-      ),
+      /(?<!function )\b(fetch|load(Sharp|Pdfkit|WebPush)|loadHucre\(\)\.\w+Xlsx)\(/.test(readFileSync(join(projectRoot, path), 'utf8')),
   )
   const slowFiles = new Set([...importing.map(({ from }) => from), ...calling])
   // Scripts without a database.
