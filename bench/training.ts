@@ -58,7 +58,7 @@ async function addCandidates(
       maxAttempts: 1,
       passPercent: 60,
       sections,
-      contentHash: '',
+      contentHash: Buffer.alloc(0),
     }),
   )
   const [papers, candidates] = [[] as unknown[], [] as { attemptId: string; headers: Headers }[]]

@@ -93,9 +93,10 @@ export async function notify(ctx: Context, notices: readonly Notice[]): Promise<
   )
   const withIds = notices.map((notice) => ({ ...notice, id: randomUUID() }))
   const urgentIds = withIds.flatMap(({ id, isUrgent }) => (isUrgent ? [id] : []))
+  const newRows = withIds.map(({ insteadOf: _insteadOf, isUrgent: _isUrgent, ...row }) => row)
   const rows = await ctx.query(sql<{ id: string }>`
     insert into platform.notification (account_id, id, kind, title, body, because, href, once)
-    select n.account_id, n.id, n.kind, n.title, n.body, n.because, n.href, n.once from ${relation('platform.notification', withIds)} n
+    select n.account_id, n.id, n.kind, n.title, n.body, n.because, n.href, n.once from ${relation('platform.notification', newRows)} n
     left join platform.notification_choice c on c.account_id = n.account_id
     where (n.kind <> all(coalesce(c.muted, '{}')) or n.id = any(${urgentIds}::uuid[]))
       and not ${wasNotifiedSql(sql`n.account_id`, sql`n.once`)}

@@ -82,7 +82,7 @@ async function mirror(ctx: Context, detail: CaseDetail): Promise<void> {
       unitIds: [...new Set([...offices.values()].map((office) => office.id))],
       leadUnitId: offices.get('unit')?.id ?? null,
       source: sources[textOf(answers['source'])] ?? 'DUTY',
-      category: answers['kind'],
+      category: textOf(answers['kind']),
       level,
       state,
       receivedAt: momentOf(first),

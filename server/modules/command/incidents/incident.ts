@@ -81,7 +81,11 @@ export async function getVisibleIncident(ctx: Context, id: string, { lock = fals
 }
 
 /** Stores the changes, and applies them to the object. */
-export async function changeIncident(ctx: Context, incident: StoredIncident, changes: Partial<StoredIncident>): Promise<void> {
+export async function changeIncident(
+  ctx: Context,
+  incident: StoredIncident,
+  changes: Partial<Omit<StoredIncident, 'areaName'>>,
+): Promise<void> {
   await ctx.query(update('incidents.incident', { id: incident.id }, changes))
   Object.assign(incident, changes)
 }

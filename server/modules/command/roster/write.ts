@@ -45,10 +45,11 @@ export async function linkAccounts(ctx: Context, shifts: readonly (ShiftContent 
     ),
   )
   if (rows.length === 0) return
+  const keys = rows.map(({ shiftId, duty, name }) => ({ shiftId, duty, name }))
+  const linked = rows.flatMap(({ accountId, ...row }) => (accountId === null ? [] : { ...row, accountId }))
   await ctx.query(sql`
-    delete from roster.assignee a using ${relation('roster.assignee', rows)} r where (a.shift_id, a.duty, a.name) = (r.shift_id, r.duty, r.name)`)
-  await ctx.query(sql`
-    insert into roster.assignee select * from ${relation('roster.assignee', rows)} r where account_id is not null on conflict do nothing`)
+    delete from roster.assignee a using ${relation('roster.assignee', keys)} r where (a.shift_id, a.duty, a.name) = (r.shift_id, r.duty, r.name)`)
+  await ctx.query(sql`insert into roster.assignee select * from ${relation('roster.assignee', linked)} r on conflict do nothing`)
 }
 
 /** Links the account of the colleague who accepts a swap. The procedure itself replaces the name. */

@@ -33,8 +33,19 @@ const Publication = Period.extend({ contentHash: z.string().max(64) })
 const contentHashOf = ({ organisationId, title, text, fromOn, untilOn }: Notice) =>
   hashOf([organisationId, title, text, fromOn, untilOn]).toString('hex')
 
-const upsertOrDelete = (ctx: Context, table: string, id: string, row: object | null) =>
-  ctx.query(row === null ? sql`delete from ${sql.table(table)} where id = ${id}` : put(table, ['id'], { id, ...row }))
+const putOrDeleteNotice = (ctx: Context, id: string, notice: Notice | null) =>
+  ctx.query(
+    notice === null
+      ? sql`delete from exchange.notice where id = ${id}`
+      : put('exchange.notice', ['id'], { id, ...notice, contentHash: contentHashOf(notice) }),
+  )
+
+const putOrDeletePublication = (ctx: Context, id: string, publication: z.output<typeof Publication> | null) =>
+  ctx.query(
+    publication === null
+      ? sql`delete from exchange.notice_shown where id = ${id}`
+      : put('exchange.notice_shown', ['id'], { id, ...publication }),
+  )
 
 /** Returns the publication period of a notice that arrives today. It has at least as many days and working days as planned. */
 function periodOnArrival({ fromOn, untilOn }: Period, today: string, county: string): Period {
@@ -56,7 +67,7 @@ export const noticePublicationStream: Stream<z.output<typeof Publication>> = {
   schema: Publication,
   line: ({ fromOn, untilOn }) => `${fromOn} 至 ${untilOn}`,
   async receive(ctx, services, id, days) {
-    await upsertOrDelete(ctx, 'exchange.notice_shown', id, days)
+    await putOrDeletePublication(ctx, id, days)
     for (const hook of ctx.hooks.all(noticeShownHook)) await hook(ctx, services, id)
   },
 }
@@ -73,8 +84,8 @@ export const noticeStream: Stream<Notice> = {
     if (await ctx.find(sql`select from exchange.notice where id = ${id} and content_hash = ${contentHash}`)) return
     const { county = '000000' } = (notice && (await findNode(ctx, notice.organisationId))) ?? {}
     const publication = notice && { contentHash: contentHashOf(notice), ...periodOnArrival(notice, dayOf(ctx.now), county) }
-    await upsertOrDelete(ctx, 'exchange.notice', id, notice && { ...notice, contentHash })
-    await upsertOrDelete(ctx, 'exchange.notice_shown', id, publication)
+    await putOrDeleteNotice(ctx, id, notice)
+    await putOrDeletePublication(ctx, id, publication)
     await sendToOtherZone(ctx, services, noticePublicationStream, id, publication)
   },
 }
@@ -94,7 +105,7 @@ export async function releaseNotice(ctx: Context, services: Services, { id, ...i
     const [zh = '', en = zh] = first?.message.split(' / ') ?? []
     throw validationError('INVALID', `body.${first?.path.join('.') ?? ''}`, zh, en)
   }
-  await upsertOrDelete(ctx, 'exchange.notice', id, { ...notice, contentHash: contentHashOf(notice) })
+  await putOrDeleteNotice(ctx, id, notice)
   await sendToOtherZone(ctx, services, noticeStream, id, notice)
 }
 

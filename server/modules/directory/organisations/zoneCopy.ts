@@ -67,22 +67,16 @@ export async function storeOrganisationCopy(ctx: Context, id: string, { affiliat
     select id, path from organisations.organisation where id = any(${named}::uuid[])`)
   const withKnownParent = <T extends { parentId: string | null }>(row: T): T =>
     existing.some((one) => one.id === row.parentId) ? row : { ...row, parentId: null }
-  const parts = {
-    affiliation: affiliations.map((row) => ({ ...withKnownParent(row), formerKind: row.formerKind ?? null })),
-    term: terms,
-    exception: exceptions,
-  }
+  const withOwner = <T>(rows: readonly T[]) => rows.map((row) => ({ ...row, organisationId: id }))
+  const periods = affiliations.map((row) => ({ ...withKnownParent(row), formerKind: row.formerKind ?? null }))
   await Promise.all([
     ctx.query(put('organisations.organisation', ['id'], { id, ...withKnownParent(copy), ...toPinyin(copy.shortName) })),
-    ...Object.entries(parts).flatMap(([part, rows]) => [
-      ctx.query(sql`delete from ${sql.table(`organisations.${part}`)} where organisation_id = ${id}`),
-      ctx.query(
-        insert(
-          `organisations.${part}`,
-          rows.map((row) => ({ ...row, organisationId: id })),
-        ),
-      ),
-    ]),
+    ctx.query(sql`delete from organisations.affiliation where organisation_id = ${id}`),
+    ctx.query(insert('organisations.affiliation', withOwner(periods))),
+    ctx.query(sql`delete from organisations.term where organisation_id = ${id}`),
+    ctx.query(insert('organisations.term', withOwner(terms))),
+    ctx.query(sql`delete from organisations.exception where organisation_id = ${id}`),
+    ctx.query(insert('organisations.exception', withOwner(exceptions))),
     ...['organisations.organisation', 'organisations.affiliation'].map((table) =>
       ctx.query(sql`
         update ${sql.table(table)} set parent_id = ${id} where parent_id is null and split_part(path, '/', -3) = ${segmentOf(id)}`),

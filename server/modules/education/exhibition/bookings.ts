@@ -75,7 +75,7 @@ async function assertRoom(ctx: Context, caseId: string | null, { hall, day, half
 }
 
 async function indexBooking(ctx: Context, { id: caseId, life }: CaseDetail): Promise<void> {
-  const { hall, day, half, heads } = life.answers
+  const { hall, day, half, heads } = life.answers as { hall?: unknown; day?: string; half?: string; heads?: number }
   const state = getCaseState(life)
   await ctx.query(
     isChosen(hall) && !cancelledStates.includes(state)

@@ -13,6 +13,7 @@ import {
   save,
   type LocalizedText,
   checkIdempotency,
+  type RawBuilder,
   type Services,
   sql,
   validationError,
@@ -52,6 +53,7 @@ export async function countHolders(ctx: Context, office: Node): Promise<Map<stri
 
 /**
  * Creates or updates a unit or position.
+ * @param write returns the statement that saves the row
  * @param beforeChange called before an update, and before creating a row with a duplicate name
  */
 async function saveEstablishmentRow(
@@ -59,6 +61,7 @@ async function saveEstablishmentRow(
   office: Node,
   { table, id, first = {}, hasTwin }: { table: string; id: string; first?: object; hasTwin: boolean },
   { version, ...input }: { version?: number | undefined },
+  write: (before: object | undefined) => RawBuilder<unknown>,
   beforeChange: () => Promise<void>,
 ) {
   const before = await ctx.find(
@@ -66,7 +69,7 @@ async function saveEstablishmentRow(
   )
   if (checkIdempotency(before, { nodeId: office.id, ...first }, input, version) !== undefined) return
   if (before !== undefined || hasTwin) await beforeChange()
-  await ctx.query(save(table, before, { county: office.county, id }, input, { nodeId: office.id, path: office.path, ...first }))
+  await ctx.query(write(before))
   ctx.happened('cadres.establishment.saved', office, id)
 }
 
@@ -110,7 +113,10 @@ export async function putUnit(ctx: Context, services: Services, { node, params, 
   await advisoryLock(ctx, `positions ${node.id}`)
   const { units } = await listUnitsAndPositions(ctx, node)
   const hasTwin = units.some(({ name }) => name === body.name)
-  await saveEstablishmentRow(ctx, node, { table: 'cadres.unit', id: params.unitId, hasTwin }, body, () => {
+  const { version: _version, ...columns } = body
+  const write = (before: object | undefined) =>
+    save('cadres.unit', before, { county: node.county, id: params.unitId }, columns, { nodeId: node.id, path: node.path })
+  await saveEstablishmentRow(ctx, node, { table: 'cadres.unit', id: params.unitId, hasTwin }, body, write, () => {
     const before = units.find(({ id }) => id === params.unitId)
     const about = formatChange(before ? formatUnit(before) : duplicateLabel, formatUnit(body))
     return requireApprovalUnlessHead(ctx, services, node, [], { operation: contract.putUnit, about, asked: { params, body } })
@@ -137,7 +143,10 @@ export async function putPosition(
         'A position cannot report to itself or a subordinate.',
       )
   const hasTwin = all.positions.some((one) => one.unitId === unitId && one.name === body.name && one.abolishedOn === null)
-  await saveEstablishmentRow(ctx, node, { table: 'cadres.position', id: positionId, first: { unitId }, hasTwin }, body, () => {
+  const { version: _version, ...columns } = body
+  const write = (before: object | undefined) =>
+    save('cadres.position', before, { county: node.county, id: positionId }, columns, { nodeId: node.id, path: node.path, unitId })
+  await saveEstablishmentRow(ctx, node, { table: 'cadres.position', id: positionId, first: { unitId }, hasTwin }, body, write, () => {
     const [unit, before] = [all.units.find(({ id }) => id === unitId)?.name ?? '', byId.get(positionId)]
     const format = (one: Position) => formatPosition(all, { ...one, name: `${unit}${one.name}` })
     const about = formatChange(before ? format(before) : duplicateLabel, format(body))

@@ -23,9 +23,12 @@ import { mediaFileUrl, type Viewer } from './playback.ts'
 
 type FilmRow = ReturnsOf<typeof contract.getFilm>
 
+/** The answers that the forms of the procedure `film` have validated. */
+type FilmAnswers = { asset?: unknown; title?: string; kind?: string; about?: string; where?: string; minutes?: number; ends?: string }
+
 /** Copies a released film into `library.film`, or removes one that is no longer released. The film's licence end becomes its asset's. */
 async function indexFilm(ctx: Context, { county, id, receivedBy, defined, life, closedOn }: CaseDetail): Promise<void> {
-  const { asset, title, kind, about, where, minutes, ends } = life.answers
+  const { asset, title, kind, about, where, minutes, ends } = life.answers as FilmAnswers
   const [state, assetId] = [getCaseState(life), isChosen(asset) ? asset.entryId : null]
   if (closedOn !== null || state === 'RETURNED') await releaseAssets(ctx, id)
   else await holdAssets(ctx, id, assetId === null ? [] : [assetId], 'body.answers.asset')

@@ -29,6 +29,7 @@ export async function recordOutsideAttendance(
       '流入地党组织在本平台，参加记录由其登记。',
       'The host is on this platform and records attendance itself.',
     )
+  if (kind === undefined) throw validationError('INVALID', 'body.kind', '请选择活动类型。', 'Select a type.')
   const existing = await ctx.find(sql`
     select from floating.participation where county = ${county} and member_id = ${memberId} and on_day = ${on} and ${kind} = any(kinds) limit 1`)
   if (existing !== undefined)

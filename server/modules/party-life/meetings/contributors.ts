@@ -173,7 +173,7 @@ export async function returnRecord(
   assertStepAllowed('giveBack', gathering.state)
   if (version !== gathering.version) throw new DomainError('STALE_VERSION')
   // Clearing the hash lets the author resubmit the same content if they find it correct.
-  await updateGathering(ctx, gathering, { recordHash: '' })
+  await updateGathering(ctx, gathering, { recordHash: Buffer.alloc(0) })
   await retractRecordRequests(ctx, id)
   const { name } = ctx.account
   if (gathering.recorderAccountId !== null) {

@@ -69,7 +69,7 @@ test('a new pack and its files reach members only after three reviews by three o
 test('a pack from before the reviews stays published, and keeps its content until a change is approved', async () => {
   const { id: organisationId, county, path } = testApp.node(town)
   const id = randomUUID()
-  const content = { title: '原稿', parts: [article('old', '读一读', '原文')], bytes: 6, minutes: 30, contentHash: '' }
+  const content = { title: '原稿', parts: [article('old', '读一读', '原文')], bytes: 6, minutes: 30, contentHash: Buffer.alloc(0) }
   await testApp.inside((ctx) => ctx.query(insert('study.pack', { county, id, organisationId, path, ...content })))
   expect(await read(author, id)).toMatchObject({ isPublished: true, review: null })
   expect(await submit(id, '新稿', 1)).toMatchObject({ title: '新稿', version: 2, isPublished: true, review: { state: 'FIRST' } })

@@ -74,6 +74,9 @@ export function deriveFileColumns({ rows }: CaseDetail): { beforeFileIds: string
   return { beforeFileIds, afterFileIds }
 }
 
+/** The validated answers that the row copies. */
+type StatusAnswers = { mentions?: boolean; category?: string; ownership?: string; to?: string; verdict?: string }
+
 /** Derives the status columns of the row from the case's entries. */
 export function deriveStatusColumns(detail: CaseDetail) {
   const { defined, life, rows, offices, closedOn } = detail
@@ -82,23 +85,24 @@ export function deriveStatusColumns(detail: CaseDetail) {
   const lastFeedback = entriesOf('confirm', 'reopen', 'dispute', 'rework').at(-1)
   const state = getCaseState(life)
   const isAssigned = !['NEW', 'JOINT', ...excludedStates].includes(state)
+  const { mentions, category, ownership, to, verdict } = life.answers as StatusAnswers
   return {
     state,
     isOpen: closedOn === null,
     entries: rows.length,
     movedAt: rows.at(-1)?.at,
-    mentions: life.answers['mentions'],
-    category: life.answers['category'],
-    ownership: life.answers['ownership'],
+    mentions,
+    category,
+    ownership,
     holderId: offices.get(side)?.id ?? null,
     dueAt: dueAt(detail),
-    unit: isAssigned ? life.answers['to'] : null,
+    unit: isAssigned ? to : null,
     unitId: isAssigned ? offices.get('unit')?.id : null,
     answeredAt: entriesOf('tell', 'postpone', 'fix').find((row) => row.side === 'unit')?.at,
     handovers: entriesOf('notOurs', 'doubt', 'recall').length,
     reopened: entriesOf('reopen', 'dispute').length > 0,
     solved: lastFeedback && lastFeedback.step === 'confirm',
-    verdict: life.answers['verdict'] ?? null,
+    verdict: verdict ?? null,
     ...deriveFileColumns(detail),
   }
 }

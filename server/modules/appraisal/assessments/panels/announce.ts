@@ -71,7 +71,7 @@ export async function announceSessions(ctx: Context, assessment: Assessment): Pr
     const before = schedule.units.find((unit) => unit.unitId === unitId)
     const staysConfirmed = before?.isConfirmed === true && before.startsAt !== null && new Date(before.startsAt).getTime() === start
     const changes = { room, startsAt: new Date(start), minutes, readingMinutes: reading, announcedAt: ctx.now, isConfirmed: staysConfirmed }
-    await ctx.query(update('assessments.session', { county, assessment_id: id, unit_id: unitId }, changes))
+    await ctx.query(update('assessments.session', { county, assessmentId: id, unitId }, changes))
   }
   await ctx.query(sql`update assessments.draw set is_published = true where ${matchesAssessment(assessment)}`)
   const all = (await listUnitSessions(ctx, assessment)).filter(({ state }) => state === 'WAITING')

@@ -111,7 +111,7 @@ export async function addSchemeComment(ctx: Context, unit: Node, sessionId: stri
     listUnitComments(ctx, unit, sessionId),
     getConsultation(ctx, assessment),
   ])
-  if (until === null)
+  if (until === null || consulted === null)
     throw domainError(
       'WRONG_STATE',
       '征求意见已结束。如对考核结果有异议，可届时申诉。',

@@ -10,7 +10,10 @@ import { borderVillage, borderVillageName, floatingMembers, branchLeaders } from
 import { randomName, randomEthnicity } from './names.ts'
 import type { Gender, DemoProfile } from './profile.ts'
 
-export interface DemoMember extends Omit<z.output<typeof MemberInput>, 'groupId' | 'version' | 'landline'> {
+export interface DemoMember extends Omit<
+  z.output<typeof MemberInput>,
+  'groupId' | 'version' | 'landline' | 'monthOnlyDates' | 'reason' | 'sharesPhone'
+> {
   id: string
   rightsSuspendedUntil: string | null
   branchSince: string

@@ -51,7 +51,7 @@ async function addMembers(ctx: Context, { secrets }: Services, branches: readonl
       const { identityNumber, phone, branchSince: _since, ...columns } = member
       const sealed = { ...personNameToPinyin(member.name), ...encryptPersonalNumbers(secrets, identityNumber, phone) }
       // No request created these rows, so the idempotency hash is empty.
-      return { county, organisationId, path, ...columns, ...sealed, contentHash: '' }
+      return { county, organisationId, path, ...columns, ...sealed, contentHash: Buffer.alloc(0) }
     })
     const affiliations = batch.map(({ branch: { county, id: organisationId }, member }) => ({
       county,

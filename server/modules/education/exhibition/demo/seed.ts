@@ -127,7 +127,14 @@ export async function seed(ctx: Context, { files }: Services): Promise<void> {
     const content = { title, summary, venueId: demoId('entry', 'halls', node.id, `${venue}`), exhibits }
     const createdAt = `${addDays(dayOf(ctx.now), -20 - n * 15)}T09:00:00+08:00`
     await ctx.query(
-      insert('exhibition.hall', { id, organisationId: node.id, draft: content, published: content, contentHash: '', createdAt }),
+      insert('exhibition.hall', {
+        id,
+        organisationId: node.id,
+        draft: content,
+        published: content,
+        contentHash: Buffer.alloc(0),
+        createdAt,
+      }),
     )
     await holdAssets(ctx, id, assetIdsOf(exhibits), '')
   }

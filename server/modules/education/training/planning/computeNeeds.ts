@@ -53,7 +53,7 @@ export async function requestComputation(ctx: Context, node: Node, year: string)
   const { total } = await ctx.get(sql<{ total: number }>`select count(*)::int as total from ${branchesBelow(node)}`)
   const key = { organisationId: node.id, year }
   await ctx.query(
-    put('training.computation', Object.keys(key), { ...key, startedAt: ctx.now, finishedAt: null, lastPath: '', done: 0, total }),
+    put('training.computation', ['organisationId', 'year'], { ...key, startedAt: ctx.now, finishedAt: null, lastPath: '', done: 0, total }),
   )
   await addJob(ctx, 'training.computeNeeds', key, { key: `needs ${node.id} ${year}` })
 }

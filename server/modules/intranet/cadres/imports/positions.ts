@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { levels, unitKinds } from '#contract/intranet/personnel'
 import { type ImportDefinition, type RowResult, rowError, rowWarning } from '#modules/administration/imports'
-import { advisoryLock, type Context, insert, type Node, sql, update } from '#platform'
+import { advisoryLock, type Context, insert, type Node, type RawBuilder, sql, update } from '#platform'
 import { officeColumns } from '../file.ts'
 import { type Establishment, levelBelow, levelInUnit, type Unit } from '../form/titles.ts'
 import { formatPosition, formatUnit, listUnitsAndPositions } from '../units.ts'
@@ -141,13 +141,17 @@ const keptReason = {
   en: 'It has been filled, used in a case or edited since the import.',
 }
 
+/** SQL: stores these values in the existing row of a unit or position. */
+function updateRow({ county }: Node, { id, version: _version, ...columns }: Unit | Position): RawBuilder<unknown> {
+  return 'kind' in columns ? update('cadres.unit', { county, id }, columns) : update('cadres.position', { county, id }, columns)
+}
+
 async function undoWrite(ctx: Context, office: Node, { table, before, after }: Write): Promise<boolean> {
   const { county } = office
   const isRow = sql`t.county = ${county} and t.id = ${after.id} and t.version = ${after.version + (before ? 1 : 0)}`
   if (before !== undefined) {
     if ((await ctx.find(sql`select from ${sql.table(table)} t where ${isRow}`)) === undefined) return false
-    const { id, version: _version, ...columns } = before
-    await ctx.query(update(table, { county, id }, columns))
+    await ctx.query(updateRow(office, before))
     return true
   }
   const deleted = await ctx.query(sql`
@@ -176,20 +180,13 @@ export const positionsImport: ImportDefinition<PositionRow, Write[]> = {
       const unsorted = await ctx.query(sql<{ unitId: string | null }>`
         select distinct ${table === 'cadres.unit' ? sql`null` : sql`unit_id`} as unit_id from ${sql.table(table)} where node_id = ${node.id} and sort_order is null`)
       const isSorted = (row: Unit | Position) => unsorted.every(({ unitId }) => 'unitId' in row && unitId !== row.unitId)
-      await ctx.query(
-        insert(
-          table,
-          added.map(({ after }, n) => ({ ...officeColumns(node), ...after, sortOrder: isSorted(after) ? last + n + 1 : null })),
-        ),
-      )
+      const newRows = added.map(({ after }, n) => ({ ...officeColumns(node), ...after, sortOrder: isSorted(after) ? last + n + 1 : null }))
+      const [units, positions] = [newRows.filter((row) => 'kind' in row), newRows.filter((row) => 'unitId' in row)]
+      await ctx.query(table === 'cadres.unit' ? insert(table, units) : insert(table, positions))
     }
-    for (const {
-      table,
-      before,
-      after: { id, version: _version, ...columns },
-    } of writes) {
-      if (before !== undefined) await ctx.query(update(table, { county: node.county, id }, columns))
-      ctx.happened('cadres.establishment.saved', node, id)
+    for (const { before, after } of writes) {
+      if (before !== undefined) await ctx.query(updateRow(node, after))
+      ctx.happened('cadres.establishment.saved', node, after.id)
     }
     return plans.map(({ writes: undo, ...result }) => ({ ...result, ...(undo.length > 0 && { undo }) }))
   },

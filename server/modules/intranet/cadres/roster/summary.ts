@@ -62,9 +62,9 @@ function summarize(
     (a, b) => levelIndexOf(a) - levelIndexOf(b) || isElsewhere(a) - isElsewhere(b) || placeOf(a) - placeOf(b),
   )
   const [main] = offices
-  const seated = offices.filter(({ unitId }) => unitId !== null)
-  const hasOwnPost = standing.unitId === null || seated.some(({ unitId }) => unitId === standing.unitId)
-  const places = hasOwnPost ? seated : [{ unitId: standing.unitId, positionId: null }, ...seated]
+  const seated = offices.flatMap(({ unitId, positionId }) => (unitId === null ? [] : { unitId, positionId }))
+  const hasOwnPost = seated.some(({ unitId }) => unitId === standing.unitId)
+  const places = hasOwnPost || standing.unitId === null ? seated : [{ unitId: standing.unitId, positionId: null }, ...seated]
   // `levelSince` restarts after a period at another level.
   const otherLevelUntil =
     history.findLast(({ level, offices: held }) => level !== undefined && level !== standing.level && held.some((fact) => !isUndated(fact)))

@@ -152,7 +152,15 @@ export async function addCourses(ctx: Context, services: Services): Promise<void
     const content = { title, topic, minutes, summary: `${course.summary}（演示内容）`, parts, bytes: countDownloadBytes(parts) }
     const publishedAt = `${addDays(dayOf(ctx.now), -14 - n * 5)}T09:00:00+08:00`
     await ctx.query(
-      insert('study.pack', { county: node.county, id, organisationId: node.id, path: node.path, ...content, publishedAt, contentHash: '' }),
+      insert('study.pack', {
+        county: node.county,
+        id,
+        organisationId: node.id,
+        path: node.path,
+        ...content,
+        publishedAt,
+        contentHash: Buffer.alloc(0),
+      }),
     )
     await holdAssets(ctx, id, assetIdsOf(parts), '')
     await holdFiles(ctx, 'study.pack', id, parts)

@@ -58,6 +58,8 @@ export async function seedHistory(ctx: Context): Promise<void> {
       minutes: 5,
     }
     const days = { expiresOn: addYears(today, 1), publishedAt: `${addDays(today, -9 - n * 6)}T09:00:00+08:00` }
-    await ctx.query(insert('study.pack', { county, id: demoId('pack', title), organisationId, path, ...content, ...days, contentHash: '' }))
+    await ctx.query(
+      insert('study.pack', { county, id: demoId('pack', title), organisationId, path, ...content, ...days, contentHash: Buffer.alloc(0) }),
+    )
   }
 }

@@ -95,7 +95,7 @@ async function addPacks(ctx: Context, { files }: Services): Promise<void> {
     const { county, id: nodeId, path } = node
     const days = { expiresOn: addYears(dayOf(ctx.now), 1), publishedAt: `${addDays(dayOf(ctx.now), -before)}T09:00:00+08:00` }
     const bytes = parts.reduce((sum, part) => sum + part.bytes, 0)
-    const pack = { title, summary, parts, bytes, minutes, ...days, contentHash: '' }
+    const pack = { title, summary, parts, bytes, minutes, ...days, contentHash: Buffer.alloc(0) }
     await ctx.query(insert('study.pack', { county, id: packId(name), organisationId: nodeId, path, ...pack }))
     await holdFiles(ctx, 'study.pack', packId(name), parts)
   }

@@ -77,7 +77,7 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
       areaCode === '532301102006' ? [(1_015_125 + random.below(150)) / 1e4, (250_485 + random.below(110)) / 1e4] : null
     const location = (spot === null ? locations.get(areaCode) : undefined) ?? (await getPublicLocation(ctx, areaCode, spot))
     locations.set(areaCode, location)
-    const { what, address } = life.answers
+    const { what, address } = life.answers as { what?: string; address?: string }
     const answerBy = dueAt({
       defined: detail.defined,
       life: { ...life, entries: life.entries.slice(0, 2) },
