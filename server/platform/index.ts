@@ -168,7 +168,7 @@ export {
   writeKeys,
 } from './runtime/secrets.ts'
 export { toDomainError } from './http/errorResponse.ts'
-export { opaqueArray, insert, put, relation, save, update, type TableRow } from './db/rows.ts'
+export { opaqueArray, insert, put, relation, save, update, type TableInput, type TableRow } from './db/rows.ts'
 export { advisoryLock } from './db/advisoryLock.ts'
 export { checkIdempotency } from './db/idempotency.ts'
 export {

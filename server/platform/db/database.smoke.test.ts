@@ -44,14 +44,17 @@ test('a connection attempt that times out is retried', async () => {
   await new Promise((closed) => busy.close(closed))
 })
 
+/** This file's own table is not among the generated rows. */
+const leave: string = 'public.leave'
+
 test('rows are written and read with camel-case names, and undefined properties are skipped', async () => {
   const mark = Buffer.from('ab', 'hex')
   await transact(pool, async (ctx) => {
-    await ctx.query(insert('public.leave', [{ id: 1, askedBy: '李阿普', lastDay: undefined, mark }]))
-    await ctx.query(save('public.leave', {}, { id: 1 }, { askedBy: undefined, lastDay: '2026-12-20' }))
-    await ctx.query(update('public.leave', { id: 1 }, {}))
-    await ctx.query(save('public.leave', undefined, { id: 2 }, { askedBy: null }, { lastDay: undefined }))
-    await ctx.query(put('public.leave', ['id'], [{ id: 2, askedBy: '白云芬' }]))
+    await ctx.query(insert(leave, [{ id: 1, askedBy: '李阿普', lastDay: undefined, mark }]))
+    await ctx.query(save(leave, {}, { id: 1 }, { askedBy: undefined, lastDay: '2026-12-20' }))
+    await ctx.query(update(leave, { id: 1 }, {}))
+    await ctx.query(save(leave, undefined, { id: 2 }, { askedBy: null }, { lastDay: undefined }))
+    await ctx.query(put(leave, ['id'], [{ id: 2, askedBy: '白云芬' }]))
   })
   expect(await readRows()).toEqual([
     { id: 1, askedBy: '李阿普', lastDay: '2026-12-20', mark, version: 3 },
@@ -60,6 +63,6 @@ test('rows are written and read with camel-case names, and undefined properties 
 })
 
 test('inserting rows with different columns loses no value', async () => {
-  await transact(pool, (ctx) => ctx.query(insert('public.leave', [{ id: 3 }, { id: 4, askedBy: '罗家旺' }])))
+  await transact(pool, (ctx) => ctx.query(insert(leave, [{ id: 3 }, { id: 4, askedBy: '罗家旺' }])))
   expect(await readRows()).toMatchObject([{ id: 1 }, { id: 2 }, { id: 3, askedBy: null, lastDay: 'none' }, { id: 4, askedBy: '罗家旺' }])
 })

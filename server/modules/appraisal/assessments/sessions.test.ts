@@ -490,7 +490,10 @@ test('row-level security shows no rows without a scope or to another unit, and o
     mending: { ...inUnit, id, code: '1', state: 'OPEN' },
   }
   await testApp.inside(async (ctx) => {
-    for (const [table, row] of Object.entries(rows)) await ctx.query(insert(`assessments.${table}`, row))
+    for (const [name, row] of Object.entries(rows)) {
+      const table: string = `assessments.${name}`
+      await ctx.query(insert(table, row))
+    }
   })
   expect(await listVisibleTables(testApp, ofAll)).toEqual(rowSecuredTables.toSorted())
   for (const scope of [undefined, '', testApp.node('乙村党支部').path, testApp.node('乙镇党委').path])

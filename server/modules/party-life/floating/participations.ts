@@ -21,6 +21,7 @@ import {
   type RawBuilder,
   Scope,
   sql,
+  type TableInput,
 } from '#platform'
 import { notifyParties } from './notifications.ts'
 import { isAbsenceOver, isCoveredDay, refreshDeadlines, selectRegistrations, type StoredRegistration } from './rows.ts'
@@ -97,7 +98,7 @@ export const listMemberParticipations = (ctx: Context, county: string, memberId:
 /** Builds the SQL that inserts a participation for this registration. */
 export const insertParticipation = (
   { county, id, memberId, name, homeId, path }: StoredRegistration,
-  values: Readonly<Record<string, unknown>>,
+  values: TableInput<'floating.participation'>,
 ) =>
   insert('floating.participation', {
     county,

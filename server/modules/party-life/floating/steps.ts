@@ -15,6 +15,7 @@ import {
   checkIdempotency,
   type Services,
   sql,
+  type TableInput,
   update,
   validationError,
 } from '#platform'
@@ -46,7 +47,7 @@ import { grantGuestPosts } from './guestAccess.ts'
 /** A step's input. `hostId` is set only when members report in themselves. */
 export type StepInput = z.output<typeof contract.StepInput> & { hostId?: string | null }
 /** New values of registration columns, by column name. */
-type Changes = Readonly<Record<string, unknown>>
+type Changes = TableInput<'floating.registration'>
 
 /**
  * Returns whether this step was already recorded.

@@ -1,5 +1,5 @@
 /** Errors and the update function shared by the steps of a gathering. */
-import { domainError, type Context, DomainError, update } from '#platform'
+import { domainError, type Context, DomainError, type TableInput, update } from '#platform'
 import type { StoredGathering } from './read.ts'
 
 export const notYoursError = () =>
@@ -14,5 +14,5 @@ export const notOnRosterError = () =>
 export const updateGathering = (
   ctx: Context,
   { county, id }: Pick<StoredGathering, 'county' | 'id'>,
-  row: Parameters<typeof update>[2],
+  row: TableInput<'meetings.gathering'>,
 ): Promise<unknown> => ctx.query(update('meetings.gathering', { county, id }, row))

@@ -1,6 +1,6 @@
 /** The demo's terminals: one in each township and village, the schedules of two levels, and two weeks of plays. */
 import { demoId, findNode } from '#modules/directory/organisations'
-import { type Context, type DemoPart, insert, type Job, type Node, type Services, sql } from '#platform'
+import { type Context, type DemoPart, insert, type Job, type Node, type Services, sql, type TableInput } from '#platform'
 import { SeededRandom } from '#rules'
 import { listNewestFilms } from '../films.ts'
 import { saveSlot } from '../schedule.ts'
@@ -14,7 +14,7 @@ const schedules = [
 
 type Site = Pick<Node, 'id' | 'path' | 'kind'> & { areaCode: string }
 
-function demoTerminal({ id, path, kind, areaCode }: Site, now: Date): Record<string, unknown> {
+function demoTerminal({ id, path, kind, areaCode }: Site, now: Date): TableInput<'terminals.terminal'> {
   const random = new SeededRandom(id)
   const minutesAgo = (minutes: number) => new Date(now.getTime() - minutes * 60_000)
   const roll = random.below(100)

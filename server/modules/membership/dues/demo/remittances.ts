@@ -1,7 +1,7 @@
 /** Demo history: passes the collected dues up to the province, and lets the committees spend part of their share. */
 import { randomUUID } from 'node:crypto'
 import { demoId, demoStaffName, seatsOf } from '#modules/directory/organisations'
-import { type Context, insert, type Node, sql } from '#platform'
+import { type Context, insert, type Node, sql, type TableInput } from '#platform'
 import { dayOf } from '#rules'
 import { centralDepartmentName, collectsDues, findSuperior } from '../clerks.ts'
 
@@ -51,11 +51,11 @@ const entryOf = ({ node, accountId, byName }: DemoLedger, onDay: string, fen: nu
   note: '',
   accountId,
   byName,
-  contentHash: '',
+  contentHash: Buffer.alloc(0),
 })
 
 /** Builds a ledger's monthly remittances with their receipts, and adds them to the superior's income. */
-function remit(from: Income, to: Income | undefined): Record<string, unknown>[] {
+function remit(from: Income, to: Income | undefined): (TableInput<'dues.entry'> & { onDay: string })[] {
   const share = collectsDues(from.node) ? 1 : to === undefined ? 0.05 : 0.6
   return [...from.months].flatMap(([month, income], n) => {
     const [day, fen] = [`${month}-28`, Math.round(income * share)]
@@ -90,7 +90,7 @@ export async function remitUpwards(ctx: Context, branches: readonly DemoLedger[]
   await ctx.query(
     insert(
       'dues.entry',
-      entries.toSorted((a, b) => String(a['onDay']).localeCompare(String(b['onDay']))),
+      entries.toSorted((a, b) => a.onDay.localeCompare(b.onDay)),
     ),
   )
   return all.filter(({ node }) => !collectsDues(node))

@@ -7,7 +7,7 @@ import { segmentKinds } from '#contract/party-life/meetings'
 import { listAwayMembers } from '#modules/directory/members'
 import { listConfirmedSegments } from '#modules/party-life/meetings'
 import { demoCounty, demoId, findNode, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
-import { type Context, type DemoPart, insert, type Node, type Services, sql } from '#platform'
+import { type Context, type DemoPart, insert, type Node, type Services, sql, type TableInput } from '#platform'
 import { addDays, addMonths, addYears, dayOf, type FloatAction, floatClocks, type FloatSide, type FloatState, passValidUntil } from '#rules'
 import { createIssuerKey } from '../keys.ts'
 
@@ -35,9 +35,8 @@ const seededInt = (limit: number, ...seeds: string[]): number =>
   createHash('sha256').update(seeds.join(' ')).digest().readUInt32BE() % limit
 
 type Person = Awaited<ReturnType<typeof listAwayMembers>>[number]
-/** Tables in foreign-key order. */
-const seedTables = ['floating.registration', 'floating.entry', 'floating.pass', 'floating.participation'] as const
-type SeedRows = Record<(typeof seedTables)[number], Readonly<Record<string, unknown>>[]>
+type SeedTable = 'floating.registration' | 'floating.entry' | 'floating.pass' | 'floating.participation'
+type SeedRows = { [Name in SeedTable]: TableInput<Name>[] }
 
 interface HostContext {
   /** The committee for floating members that hosts the member. */
@@ -79,14 +78,11 @@ export async function seedPart(ctx: Context, _services: Services, part?: DemoPar
     const contact = seats.find((seat) => seat.organisationId === organisationId && seat.role === '书记' && seat.memberId !== memberId)
     return buildAbsenceRows(person, { host, branch, held, issuer, contact }, earlier + n, today)
   })
-  for (const table of seedTables) {
-    await ctx.query(
-      insert(
-        table,
-        seedRows.flatMap((rows) => rows[table]),
-      ),
-    )
-  }
+  const rowsOf = <Name extends SeedTable>(table: Name) => seedRows.flatMap((rows): TableInput<Name>[] => rows[table])
+  await ctx.query(insert('floating.registration', rowsOf('floating.registration')))
+  await ctx.query(insert('floating.entry', rowsOf('floating.entry')))
+  await ctx.query(insert('floating.pass', rowsOf('floating.pass')))
+  await ctx.query(insert('floating.participation', rowsOf('floating.participation')))
 }
 
 const latest = (one: string, other: string) => (one > other ? one : other)
@@ -243,7 +239,7 @@ function buildAbsenceRows(person: Person, { host, branch, held, issuer, contact 
               issuerId: issuer.id,
               state: 'ACTIVE',
               issuedOn,
-              validUntil: facts.validUntil,
+              validUntil: passValidUntil(issuedOn, county),
               coSignedId: reportedOn && host.id,
               coSignedOn: reportedOn,
             },
