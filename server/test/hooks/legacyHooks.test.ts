@@ -2,8 +2,8 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { caseStepsHook, consequences, stepHooks } from '#modules/core/cases'
 import { assertNoPendingDecision, provideUndecided } from '#modules/directory/members'
-import { type OpenWork, openWorkHook, provideOpenWork } from '#modules/directory/organisations'
-import { type Context, createHookRegistry, defineHook, legacyHookMap, type Module, openPool, transact } from '#platform'
+import { createDeparturesProjection, type OpenWork, openWorkHook, provideOpenWork } from '#modules/directory/organisations'
+import { type Context, createHookRegistry, defineHook, legacyHookMap, type Module, openPool, sql, transact } from '#platform'
 import { createTestApp } from '#test-app'
 import { modules } from '../../modules.ts'
 
@@ -24,6 +24,17 @@ test("an old-style module replaces a built-in hook, also on the program's own po
   await expect(transact(pool, check)).rejects.toThrow('old guard')
   await expect(other.inside(check)).resolves.toBeUndefined()
   expect(await transact(pool, async (ctx) => ctx.hooks.find(caseStepsHook, 'election'))).toBeDefined()
+})
+
+test('a projection from createDeparturesProjection gets its subquery from the members module', async () => {
+  const testApp = await createTestApp()
+  onTestFinished(() => testApp.close())
+  const results: unknown[] = []
+  const projection = createDeparturesProjection('old', async (ctx, departures) =>
+    results.push(await ctx.query(sql`select county, organisation_id, member_id, left_on from ${departures} d`)),
+  )
+  await testApp.inside((ctx) => projection.apply(ctx, []))
+  expect(results).toEqual([[]])
 })
 
 test('writes outside provides take effect before and after the app is created', () => {

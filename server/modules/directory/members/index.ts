@@ -17,7 +17,7 @@ import { changesSubject } from './changesSubject.ts'
 import { membersSubject } from './subject.ts'
 import { qualityRules } from './quality.ts'
 import { deathsBackfill, listMemberIdsByIdentity } from './deaths.ts'
-import { departuresProjection } from './departures.ts'
+import { departures, departuresProjection } from './departures.ts'
 
 export { type DemoSite, featuredCommitteeIds, listDemoSites } from './demo/branches.ts'
 export { fakeIdentityNumber } from './demo/people.ts'
@@ -97,6 +97,7 @@ export const members: Module = {
     ineligibleHoldersHook.implement(listIneligibleHolders),
     membershipDatesHook.implement(listMembershipDates),
     endedSeatsHook,
+    departures,
   ],
   jobs: (services) => [undoConsequencesJob(services), followMergeJob, finishReturnJob(services)],
   measures,

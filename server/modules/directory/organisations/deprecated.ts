@@ -1,8 +1,7 @@
 /** The names that these exports had in earlier releases, for code outside this repository. */
 import { legacyHookMap, legacyHookSetter, type Context, type Projection, type RawBuilder } from '#platform'
-import { type FindOpenWork, memberCountsHook, memberNamesHook, openWorkHook } from './hooks.ts'
+import { departuresHook, type FindOpenWork, memberCountsHook, memberNamesHook, openWorkHook } from './hooks.ts'
 import { assignPostsHook } from './committeePosts.ts'
-import { selectDepartures } from './departures.ts'
 
 /** @deprecated Use `ancestorsOf`. */
 export { ancestorsOf as trailOf } from './nodes.ts'
@@ -87,6 +86,9 @@ export const createDeparturesProjection = (
 ): Projection => ({
   name: `${module}.followDepartures`,
   listens: ['members.member.changed', 'members.member.transferred'],
-  apply: async (ctx, events) => void (await update(ctx, selectDepartures(events))),
+  async apply(ctx, events) {
+    const departures = ctx.hooks.find(departuresHook)?.select(events)
+    if (departures !== undefined) await update(ctx, departures)
+  },
   async reset() {},
 })

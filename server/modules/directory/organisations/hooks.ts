@@ -1,5 +1,5 @@
 /** What organisations ask of the modules after them, which they may not import: those hand it down (`Module.hooks`). */
-import { type Context, defineHook, defineSingleHook, type RawBuilder, type Scope, type LocalizedText, sql } from '#platform'
+import { type Context, defineHook, defineSingleHook, type Event, type RawBuilder, type Scope, type LocalizedText, sql } from '#platform'
 import { type Kind, kindRules } from './kinds.ts'
 import { isWithin } from './paths.ts'
 
@@ -41,6 +41,16 @@ export interface MembershipDates {
 /** Lists the dates of those of these members whom the caller may see. */
 export const membershipDatesHook =
   defineSingleHook<(ctx: Context, ids: readonly string[]) => Promise<MembershipDates[]>>('organisations.membershipDates')
+
+interface Departures {
+  /** Lists those of these members who were below this path and no longer are, each with the day on which they left. */
+  listBelow(ctx: Context, memberIds: readonly string[], path: string): Promise<{ memberId: string; leftOn: string }[]>
+  /** SQL: the branches that the members of these events have left. Only `createDeparturesProjection` needs it. */
+  select(events: readonly Event[]): RawBuilder<unknown>
+}
+
+/** Reads which organisations members have left. */
+export const departuresHook = defineSingleHook<Departures>('organisations.departures')
 
 /** Checks whether an organisation's election is under way. */
 export const openElectionHook = defineSingleHook<(ctx: Context, organisationId: string) => Promise<boolean>>('organisations.openElection')

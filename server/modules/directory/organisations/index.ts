@@ -19,6 +19,7 @@ export {
   type OpenWork,
   type SeatPeriod,
   ineligibleHoldersHook,
+  departuresHook,
   memberCountsHook,
   memberNamesHook,
   membershipDatesHook,
@@ -50,7 +51,6 @@ export {
   selectChildrenInMonth,
 } from './hierarchyQueries.ts'
 export { getStoredOrganisation as getOrganisation, hostsFloatingOnly } from './read.ts'
-export { selectDepartures } from './departures.ts'
 export { endGroup, groupsOf, setGroupLeader, assertGroupOfBranch, createOrRenameGroup } from './groups.ts'
 export { carryOutChange, lockTree, findMergerSuccessor, listMergedPredecessors, previewChangeDocument as previewChange } from './change.ts'
 export { organisationDisplayOrder } from './rows.ts'

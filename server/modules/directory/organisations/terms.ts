@@ -3,8 +3,9 @@ import type { z } from 'zod'
 import type { Seat, sectors, Term } from '#contract/directory/organisations'
 import { type Context, endPosts, hashOf, type Node, put, type RawBuilder, recordConsequence, relation, sql } from '#platform'
 import { addDays, dayOf, rule, type RuleContext } from '#rules'
+import { departuresHook } from './hooks.ts'
 import type { Kind } from './kinds.ts'
-import { isWithin, superiorPaths } from './paths.ts'
+import { superiorPaths } from './paths.ts'
 import { emitOrganisationEvent } from './plan.ts'
 
 export type CommitteeSeat = z.output<typeof Seat>
@@ -77,9 +78,7 @@ export async function endSeats(ctx: Context, memberIds: readonly string[], from:
 export async function endSeatsOfDeparted(ctx: Context, { id, path }: Pick<Node, 'id' | 'path'>): Promise<void> {
   const { seq, seats = [] } = (await findTerm(ctx, id, dayOf(ctx.now))) ?? {}
   const memberIds = seats.map(({ memberId }) => memberId)
-  const departures = await ctx.query(sql<{ memberId: string; leftOn: string }>`
-    select a.member_id, max(a.valid_to) as left_on from members.affiliation a join organisations.organisation o on (o.county, o.id) = (a.county, a.organisation_id)
-    where a.member_id = any(${memberIds}::uuid[]) and ${isWithin(sql`o.path`, path)} group by 1 having every(a.valid_to is not null)`)
+  const departures = (await ctx.hooks.find(departuresHook)?.listBelow(ctx, memberIds, path)) ?? []
   for (const { memberId, leftOn } of departures) {
     await endSeats(ctx, [memberId], path, superiorPaths(path).at(-1) ?? null, leftOn)
     for (const { name: _name, ...before } of seats.filter((seat) => seat.memberId === memberId))
