@@ -12,6 +12,7 @@ export { addDemoEntries } from './demo/seed.ts'
 export { demoPersonName, listDemoWorkplaces } from './demo/workplaces.ts'
 export { entryEvents, isWrittenBy, versionsWrittenHook } from './events.ts'
 export { mergeEntry } from './merge.ts'
+export { programmeAwardsHook } from './programmePlaces.ts'
 export { findGrid, listMapEntries } from './spatialQueries.ts'
 export {
   type Entry as RegisterEntry,

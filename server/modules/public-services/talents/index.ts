@@ -2,13 +2,14 @@
 import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import { getMyTalentCard, getTalentOverview } from '#contract/public-services/talents'
 import { streamsHook } from '#modules/core/exchange'
+import { programmeAwardsHook } from '#modules/directory/registers'
 import { lazySeed, handle, type Module } from '#platform'
 import { assertWorkingAge } from './age.ts'
 import { getMyCard, talentServiceHooks } from './card.ts'
 import { needHooks } from './needs.ts'
 import { getOverview } from './overview.ts'
 import { addProvincialAwardee, describePoolVoiding, removeProvincialAwardee, listPoolChoices } from './pool.ts'
-import { listProgrammeChoices, programmeHooks } from './programmes.ts'
+import { countAwards, listProgrammeChoices, programmeHooks } from './programmes.ts'
 import { paperStream, sendPaperJob } from './papers.ts'
 import { provinceHooks } from './province.ts'
 import { syncToIntranet, eraseOnIntranet, outboundApplications, results } from './streams.ts'
@@ -31,6 +32,7 @@ export const talents: Module = {
     streamsHook.implementDefault(outboundApplications.name, outboundApplications),
     streamsHook.implementDefault(paperStream.name, paperStream),
     streamsHook.implement(results.name, results),
+    programmeAwardsHook.implement(countAwards),
     caseStepsHook.implement('talent', {
       ...trancheHooks,
       ...provinceHooks,

@@ -47,6 +47,14 @@ async function lockProgramme(ctx: Context, answers: Answers): Promise<Programme 
   return { ...entry.answers, id }
 }
 
+/** Counts the awards of these programmes, by entry id. A programme without awards is left out. */
+export async function countAwards(ctx: Context, entryIds: readonly string[]): Promise<Map<string, number>> {
+  const rows = await ctx.query(sql<{ id: string; awarded: number }>`
+    select about_id as id, count(*)::int as awarded from cases.case
+    where about_id = any(${entryIds}::uuid[]) and procedure = 'talent-programme' and state = 'AWARDED' group by 1`)
+  return new Map(rows.map(({ id, awarded }) => [id, awarded]))
+}
+
 async function hasFreePlace(ctx: Context, { id, places }: Programme & { id: string }): Promise<boolean> {
   const { awarded } = await ctx.get(sql<{ awarded: number }>`
     select count(*)::int as awarded from cases.case where about_id = ${id} and procedure = 'talent-programme' and state = 'AWARDED'`)
