@@ -43,6 +43,7 @@ export {
   insertImportedGathering,
   wasImportCorrected,
 } from './imported.ts'
+export { linkedReviewsHook } from './linkedReview.ts'
 export { deriveGuestId } from './guests.ts'
 export { refreshRosters } from './projections.ts'
 export { type MeetingScope, getMeetingScope } from './scope.ts'

@@ -1,14 +1,23 @@
-/** Keeps a gathering in the year of the review (民主评议) that is linked to it. The reviews module imports this one, so this reads its table. */
-import { type Context, type LocalizedText, sql } from '#platform'
+/** Keeps a gathering in the year of the review (民主评议) that is linked to it. */
+import { type Context, defineSingleHook, type LocalizedText } from '#platform'
 import { yearOfWork } from '#rules'
 import type { StoredGathering } from './read.ts'
 
+interface LinkedReview {
+  year: string
+  state: string
+}
+
+type ListLinkedReviews = (ctx: Context, gathering: Pick<StoredGathering, 'county' | 'organisationId' | 'id'>) => Promise<LinkedReview[]>
+
+/** Lists the reviews that are linked to a gathering, earliest year first. The reviews module implements it. */
+export const linkedReviewsHook = defineSingleHook<ListLinkedReviews>('meetings.linkedReviews')
+
 /** Returns why a correction cannot move the gathering to this year, or undefined if it can. */
 export async function findReviewObstacle(ctx: Context, gathering: StoredGathering, year: number): Promise<LocalizedText | undefined> {
-  const { county, organisationId, id, heldOn, forYear } = gathering
+  const { heldOn, forYear } = gathering
   if (year === yearOfWork(heldOn ?? '', forYear)) return undefined
-  const reviews = await ctx.query(sql<{ year: string; state: string }>`
-    select year, state from reviews.review where county = ${county} and organisation_id = ${organisationId} and gathering_id = ${id} order by year`)
+  const reviews = (await ctx.hooks.find(linkedReviewsHook)?.(ctx, gathering)) ?? []
   const [review] = reviews
   if (review === undefined || reviews.some((each) => Number(each.year) === year)) return undefined
   const remedy =

@@ -3,6 +3,7 @@ import { openWorkHook } from '#modules/directory/organisations'
 import { lazySeed, type Module } from '#platform'
 import { departedReviewees, memberNamesProjection, memberTransfersProjection } from './projections.ts'
 import { replaceLostBoxes, startBallotStoreHeartbeat } from './ballotStoreHealth.ts'
+import { linkedReviews } from './linkedReviews.ts'
 import { findReviewBlockers } from './mergers.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
@@ -16,7 +17,7 @@ export const reviews: Module = {
   name: 'reviews',
   tables,
   handlers: routes,
-  hooks: [openWorkHook.implement('reviews', findReviewBlockers), departedReviewees.hook],
+  hooks: [openWorkHook.implement('reviews', findReviewBlockers), departedReviewees.hook, linkedReviews],
   whileServing: startBallotStoreHeartbeat,
   projections: [memberNamesProjection, memberTransfersProjection],
   jobs: () => [{ name: 'reviews.replaceLostBoxes', cron: '* * * * *', work: (ctx) => replaceLostBoxes(ctx) }],
