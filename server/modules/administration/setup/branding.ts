@@ -13,6 +13,10 @@ export const getBranding = (ctx: Context): Promise<z.output<typeof Branding>> =>
       not exists (select from organisations.organisation) as needs_setup
     from setup.installation`)
 
+/** Implements `displayNameHook`. */
+export const getDisplayName = async (ctx: Context): Promise<string | null> =>
+  (await ctx.get(sql<{ displayName: string | null }>`select display_name from setup.installation`)).displayName
+
 /** Loads the logo. @throws DomainError NOT_FOUND when no logo was uploaded */
 export const getLogo = async (ctx: Context): Promise<Buffer> =>
   (await ctx.get(sql<{ logo: Buffer }>`select logo from setup.installation where logo is not null`)).logo

@@ -1,5 +1,7 @@
 /** Set-up 初始化: the wizard, the display name and logo, and the go-live checklist. */
+import { displayNameHook } from '#modules/portal/identity'
 import type { Module } from '#platform'
+import { getDisplayName } from './branding.ts'
 import { listTasks } from './checklist.ts'
 import { routes } from './routes.ts'
 import { listStarterTasks } from './starter/request.ts'
@@ -12,5 +14,6 @@ export const setup: Module = {
   name: 'setup',
   tables: [{ table: 'setup.installation', placement: 'local', open: 'no persons' }],
   handlers: routes,
+  hooks: [displayNameHook.implement(getDisplayName)],
   tasks: async (ctx) => [...(await listTasks(ctx)), ...(await listStarterTasks(ctx))],
 }

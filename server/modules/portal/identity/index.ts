@@ -45,6 +45,7 @@ export { addPostProposals, checkPostProposals, submitPostBatch } from './batches
 export { createAccountForPhone } from './phoneNumbers.ts'
 export { replaceOfficeHolder } from './officeHolders.ts'
 export { startSession } from './routes.ts'
+export { displayNameHook } from './staff/displayName.ts'
 export { listUnusedAccounts } from './staff/disuse.ts'
 export { findPasswordOwner } from './staff/passwords.ts'
 export { countPhoneKeys, isInPhoneKeyTier, mayBindPhoneKey } from './staff/phoneKeyOffer.ts'

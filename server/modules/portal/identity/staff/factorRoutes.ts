@@ -28,6 +28,7 @@ import {
   supportsPasskeys,
   verifyFactor,
 } from '#platform'
+import { displayNameHook } from './displayName.ts'
 import { notifyOwner, warnOfRepeatedFailures } from './notifications.ts'
 import { mayBindPhoneKey } from './phoneKeyOffer.ts'
 import { isStaff } from './signIn.ts'
@@ -48,7 +49,7 @@ export function factorRoutes(services: Services): RouteHandler[] {
   const { secrets } = services
   /** The name in an authenticator, which may hold an entry for each zone. In a TOTP address, a colon would end it. */
   async function getSiteName(ctx: Context): Promise<string> {
-    const { displayName } = await ctx.get(sql<{ displayName: string | null }>`select display_name from setup.installation`)
+    const displayName = await ctx.hooks.find(displayNameHook)?.(ctx)
     return `${displayName?.replaceAll(':', ' ') || '一公里'}${services.zone === 'intranet' ? '（内网）' : ''}`
   }
   const refreshSessions = (ctx: Context): void => ctx.after(() => services.forget(ctx.account.id))

@@ -13,6 +13,7 @@ import {
   validationError,
   verifyPassword,
 } from '#platform'
+import { displayNameHook } from './displayName.ts'
 import { getAccountName, isUnderSignInPolicy } from './signIn.ts'
 
 /** Returns what a guesser knows about a staff account, or undefined if the sign-in policy does not cover it. */
@@ -20,7 +21,7 @@ export async function findPasswordOwner(ctx: Context, services: Services, accoun
   if (!(await isUnderSignInPolicy(ctx, services, accountId))) return undefined
   const nodes = [await getTopOrganisation(ctx), ...(await services.identity.posts(ctx, accountId)).map(({ node }) => node)]
   const areas = await areaNames(ctx, [...new Set(nodes.map(({ county }) => county))])
-  const { displayName } = await ctx.get(sql<{ displayName: string | null }>`select display_name from setup.installation`)
+  const displayName = await ctx.hooks.find(displayNameHook)?.(ctx)
   return {
     name: await getAccountName(ctx, accountId),
     phone: await services.identity.phoneOf(ctx, accountId),
