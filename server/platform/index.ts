@@ -201,6 +201,7 @@ export type {
   Subject,
   WithholdingQuery,
 } from './operations/subjects.ts'
+export { confirmedFindingsHook } from './operations/confirmedFindings.ts'
 export { formatNameList, type Task, type TaskSource } from './operations/tasks.ts'
 export { WorkerThread } from './load/workerThread.ts'
 export { countAttempt, rateLimit, isRateLimited, assertWithinRateLimit } from './load/rateLimit.ts'

@@ -2,6 +2,7 @@
 import * as contract from '#contract/data/quality'
 import { lazySeed, done, handle, handleAuditedRead, type Module, nodeDerived, personHandledBy } from '#platform'
 import { checkAllJob, checksProjection } from './check.ts'
+import { confirmedFindings } from './confirmed.ts'
 import { confirmRecord, listFindings, listQualityTasks, summarize } from './findings.ts'
 
 export const quality: Module = {
@@ -19,6 +20,7 @@ export const quality: Module = {
     handleAuditedRead(contract.listFindings, services, (ctx, { node, query }) => listFindings(ctx, node, query)),
     handle(contract.confirmRecord, (ctx, { node, params, body }) => done(confirmRecord(ctx, node, params.findingId, body.reason))),
   ],
+  hooks: [confirmedFindings],
   projections: [checksProjection],
   tasks: listQualityTasks,
   jobs: () => [checkAllJob],

@@ -5,7 +5,7 @@
  */
 import type { z } from 'zod'
 import type { DuesBook } from '#contract/membership/dues'
-import { advisoryLock, type Context, domainError, type Node, type QualityRule, sql } from '#platform'
+import { advisoryLock, confirmedFindingsHook, type Context, domainError, type Node, type QualityRule, sql } from '#platform'
 import { countedOn, getEntry, listEntries } from './entries.ts'
 import { lockActiveLedger } from './ledgerGuards.ts'
 
@@ -37,9 +37,9 @@ export const lateReversalRule: QualityRule = {
 
 /** Lists a ledger's late reversals, newest first, without those that an officer has confirmed as correct. */
 export async function listLateReversals(ctx: Context, node: Node): Promise<LateReversal[]> {
+  const confirmedIds = (await ctx.hooks.find(confirmedFindingsHook)?.(ctx, node.id, lateReversalRule.key)) ?? []
   const late = await ctx.query(sql<{ id: string; paidOn: string }>`
-    select r.id, ${countedOn('p')} as paid_on from ${reversals} where r.organisation_id = ${node.id} and ${isLate} and not exists (
-      select from quality.finding f where (f.organisation_id, f.rule, f.record_id) = (r.organisation_id, ${lateReversalRule.key}, r.id) and f.state = 'CONFIRMED')`)
+    select r.id, ${countedOn('p')} as paid_on from ${reversals} where r.organisation_id = ${node.id} and ${isLate} and r.id <> all(${confirmedIds}::uuid[])`)
   if (late.length === 0) return []
   const paidDays = new Map(late.map(({ id, paidOn }) => [id, paidOn]))
   const entries = await listEntries(ctx, sql`e.id = any(${[...paidDays.keys()]}::uuid[])`)
