@@ -6,7 +6,13 @@ import { lazySeed, type Module, nodeHistory, nodeReference, sql, personHandledBy
 import { approvalHooks, listReturnedTasks } from './approvals.ts'
 import { collectionHooks } from './collections.ts'
 import { listNewFormTasks } from './newForms.ts'
-import { erasePersonalReplies, listPersonalReplyFileIds, listPersonalReplyRows } from './personalReplies.ts'
+import {
+  erasePersonalReplies,
+  listPersonalReplyFileIds,
+  listPersonalReplyIds,
+  listPersonalReplyRows,
+  replyExistsSql,
+} from './personalReplies.ts'
 import { routes } from './routes.ts'
 import { rerouteApprovalJob, senderNodeReference, withdrawApprovalJob, senderReference } from './reroute.ts'
 
@@ -50,7 +56,13 @@ export const forms: Module = {
   hooks: [
     ...collectionHooks,
     caseStepsHook.implement('form-approval', approvalHooks),
-    formRepliesHook.implement({ listRows: listPersonalReplyRows, listFileIds: listPersonalReplyFileIds, erase: erasePersonalReplies }),
+    formRepliesHook.implement({
+      listIds: listPersonalReplyIds,
+      existsSql: replyExistsSql,
+      listRows: listPersonalReplyRows,
+      listFileIds: listPersonalReplyFileIds,
+      erase: erasePersonalReplies,
+    }),
   ],
   tasks: async (ctx) => [...(await listReturnedTasks(ctx)), ...(await listNewFormTasks(ctx))],
   seedHistory: lazySeed(async () => (await import('./demo/history.ts')).seedHistory),

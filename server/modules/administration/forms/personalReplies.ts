@@ -1,5 +1,5 @@
 /** Exports and erases the replies that a person sent in their own name. An organisation's replies belong to the organisation. */
-import { type CellValue, type Context, sql, eraseFiles } from '#platform'
+import { type CellValue, type Context, sql, eraseFiles, type RawBuilder } from '#platform'
 import { type Answers, type DesignField, type FormDesign, getAttachedFiles } from '#procedures'
 import { dayOf } from '#rules'
 import { type Keys, openAnswers } from './storage.ts'
@@ -31,6 +31,14 @@ const listFileIds = (keys: Keys, replies: readonly { answersSealed: Buffer }[]):
 
 export const listPersonalReplyFileIds = async (ctx: Context, keys: Keys, accountId: string): Promise<string[]> =>
   listFileIds(keys, await ctx.query(sql<{ answersSealed: Buffer }>`select answers_sealed from forms.reply where sender_id = ${accountId}`))
+
+export async function listPersonalReplyIds(ctx: Context, accountId: string): Promise<string[]> {
+  const replies = await ctx.query(sql<{ id: string }>`select id from forms.reply where sender_id = ${accountId}`)
+  return replies.map(({ id }) => id)
+}
+
+/** SQL: a reply with this id exists. */
+export const replyExistsSql = (id: RawBuilder<unknown>): RawBuilder<boolean> => sql`exists (select from forms.reply where id = ${id})`
 
 /**
  * Deletes the replies, and the attachments that no other record holds. A reply with an approval stays until that case has been erased.

@@ -6,6 +6,7 @@ import { backupDays } from '#modules/core/exchange'
 import { type Context, type RawBuilder, type Services, sql, listPersonRules } from '#platform'
 import { dayOf, formatDayWithYear } from '#rules'
 import { type DataRule, tablesOf } from './dataRules.ts'
+import { formRepliesHook } from './formReplies.ts'
 import { findMemberSide, listMemberCaseIds } from './memberCases.ts'
 import { type DataSubject, listRulesFor } from './subject.ts'
 
@@ -63,12 +64,15 @@ export async function listCases(ctx: Context, keys: Keys, condition: RawBuilder<
   return result
 }
 
-/** SQL: the case `k` is the person's application, or the approval of their form reply. */
-const isSubjectCaseSql = ({ accountId, personId }: DataSubject): RawBuilder<boolean> => sql`
-  (k.applicant_id = ${personId} or (k.procedure = 'form-approval' and k.id = any(array(select id from forms.reply where sender_id = ${accountId}))))`
+const listReplyIds = async (ctx: Context, { accountId }: DataSubject): Promise<string[]> =>
+  (await ctx.hooks.find(formRepliesHook)?.listIds(ctx, accountId)) ?? []
 
-export const listSubjectCases = async (ctx: Context, keys: Keys, subject: DataSubject): Promise<OwnCase[]> =>
-  listCases(ctx, keys, sql`${isSubjectCaseSql(subject)} or k.id = any(${await listMemberCaseIds(ctx, subject.memberId)}::uuid[])`)
+/** Lists the person's applications, the approvals of their form replies, and the cases about them as a member. */
+export async function listSubjectCases(ctx: Context, keys: Keys, subject: DataSubject): Promise<OwnCase[]> {
+  const isApproval = sql`(k.procedure = 'form-approval' and k.id = any(${await listReplyIds(ctx, subject)}::uuid[]))`
+  const memberCaseIds = await listMemberCaseIds(ctx, subject.memberId)
+  return listCases(ctx, keys, sql`(k.applicant_id = ${subject.personId} or ${isApproval}) or k.id = any(${memberCaseIds}::uuid[])`)
+}
 
 const withdrawnOnClosure: Words = {
   zh: '注销账号时自动撤回，不再办理，仅按保存期保留。',
@@ -107,7 +111,7 @@ async function countErased(ctx: Context, subject: DataSubject, rule: DataRule, c
   const own = cases.filter(({ category }) => category === rule.erasure)
   const keptCount = own.filter(({ keptBecause }) => keptBecause !== undefined).length
   if (rule.erasure === 'CASES') return own.length - keptCount
-  if (rule.erasure === 'FORMS') return (await countRows(ctx, [sql`forms.reply where sender_id = ${subject.accountId}`])) - keptCount
+  if (rule.erasure === 'FORMS') return (await listReplyIds(ctx, subject)).length - keptCount
   return countRows(ctx, listDeletions(ctx, rule, subject))
 }
 

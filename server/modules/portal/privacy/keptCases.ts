@@ -33,9 +33,7 @@ async function queueFromOutcome(ctx: Context, keys: Keys, request: GrantedReques
 
 /** Erases the form reply of a kept approval, if that approval is erased. */
 export async function eraseKeptReply(ctx: Context, keys: Keys, { id, accountId }: KeptCase): Promise<void> {
-  const reply = await ctx.find(sql`
-    select from forms.reply where id = ${id} and not exists (select from cases.case where id = ${id} and key_sealed is not null)`)
-  if (reply !== undefined) await ctx.hooks.find(formRepliesHook)?.erase(ctx, keys, accountId, id)
+  await ctx.hooks.find(formRepliesHook)?.erase(ctx, keys, accountId, id)
 }
 
 /** Runs at 02:40 in Asia/Shanghai. */
@@ -49,11 +47,12 @@ export const eraseKeptCasesJob = (keys: Keys): Job => ({
         select id, account_id, created_at, outcome from privacy.request where state = 'DONE' and outcome is not null and not has_queued_cases`),
     )
     await forEachItem(within, requests, (request) => within((ctx) => queueFromOutcome(ctx, keys, request)))
-    const closed = await within((ctx) =>
-      ctx.query(sql<KeptCase>`
+    const closed = await within((ctx) => {
+      const hasReply = ctx.hooks.find(formRepliesHook)?.existsSql(sql`e.id`) ?? sql`false`
+      return ctx.query(sql<KeptCase>`
         select e.id, e.target_id as account_id from privacy.erasure e join cases.case k on k.id = e.id
-        where e.kind = 'KEPT_CASE' and k.closed_on is not null and (k.key_sealed is not null or exists (select from forms.reply where id = e.id))`),
-    )
+        where e.kind = 'KEPT_CASE' and k.closed_on is not null and (k.key_sealed is not null or ${hasReply})`)
+    })
     await forEachItem(within, closed, (kept) =>
       within(async (ctx) => {
         await ctx.query(sql`select from cases.case where id = ${kept.id} for update`)
