@@ -1,9 +1,6 @@
 /** Declares a paged list that its caller can sort and count. The server's half is `listPage` in `#platform`. */
 import { z } from 'zod'
-import type { Operation } from './operation.ts'
-
-/** A list counts at most this many rows, so that its total costs little more than its first page. */
-export const maxListTotal = 10_000
+import { maxListTotal, type Operation } from './operation.ts'
 
 type ListQueryShape<Sort extends string> = {
   sort: z.ZodOptional<z.ZodType<Sort | `-${Sort}`, Sort | `-${Sort}`>>

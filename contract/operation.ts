@@ -128,6 +128,9 @@ export function operation<
   return declared
 }
 
+/** A list counts at most this many rows, so that its total costs little more than its first page. */
+export const maxListTotal = 10_000
+
 /** Every response of the platform's API has this header, and a gateway's page has not. It is a standard one, so proxies pass it on. */
 export const apiHeader = 'cross-origin-resource-policy'
 

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { maxListTotal } from '#contract/listOperation'
+import { maxListTotal } from '#contract/operation'
 import { createTestDatabase, type TestDatabase } from '#test-app'
 import { type Pool, openPool, sql } from './database.ts'
 import { newestFirst } from './listOrder.ts'

@@ -1,5 +1,5 @@
 /** Reads one page of a list from its definition: filters, search, sorting, total and paging. */
-import { maxListTotal } from '#contract/listOperation'
+import { maxListTotal } from '#contract/operation'
 import { invalidCursor } from '../runtime/errors.ts'
 import { isId } from '../runtime/inputPatterns.ts'
 import type { Context } from './context.ts'
@@ -161,7 +161,7 @@ async function countRows(ctx: Context, source: RowSource<unknown>, condition: Sq
  *     listPage(ctx, query, {
  *       columns: sql<Draft>`a.id, a.title`,
  *       from: sql`news.article a`,
- *       where: sql`a.organisation_id = ${node.id}`,
+ *       where: sql`a.node_id = ${node.id}`,
  *       filters: { state: sql`a.state` },
  *       search: [sql`a.title`],
  *       order: newestFirst(sql`a.updated_at`, sql`a.id`),
