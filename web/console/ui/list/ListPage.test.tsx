@@ -13,7 +13,7 @@ const { render } = setUpPages(<Console />, { console: texts })
 const path = `/console/o/${demoId('committee', '530000000000')}/questions`
 const listStems = (): string[] => textsOf('tr[data-id] > :first-child')
 const listHeadings = (): string[] => textsOf('.rows thead th')
-const findHeading = (name: string) => screen.findByLabelText(name, { selector: 'th' })
+const findHeading = async (name: string) => (await screen.findByText(name, { selector: 'th span' })).closest('th') as HTMLElement
 const pinyin = new Intl.Collator('zh')
 const isAscending = (stems: string[]) =>
   stems.length > 2 && stems.every((stem, n) => pinyin.compare(stems[n - 1]?.charAt(0) ?? '', stem.charAt(0)) <= 0)

@@ -6,8 +6,12 @@ import { CoverCards } from './CoverCards.tsx'
 import { useUnmatchedRows } from './tableText.ts'
 import type { Column, DataTableProps, Sorting, TableSelection } from './tableProps.ts'
 
-// oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- rows take the focus and keys: a grid
-const gridComponents = { table: (props: ComponentProps<'table'>) => <table {...props} role="grid" aria-readonly="true" /> }
+const gridComponents = {
+  // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role -- rows take the focus and keys: a grid
+  table: (props: ComponentProps<'table'>) => <table {...props} role="grid" aria-readonly="true" />,
+  // antd labels a sortable heading with its own text, which would make it pass for a form's field of that name.
+  header: { cell: (props: ComponentProps<'th'>) => <th {...props} aria-label={undefined} /> },
+}
 
 function toTableColumn<Row>(
   { key, title, cell, number, namesRow, hideWhenNarrow }: Column<Row>,
