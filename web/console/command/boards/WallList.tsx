@@ -1,13 +1,13 @@
 /** The unit's walls: pairing, steering and unpairing. */
 import { Button } from 'antd'
 import { type ReactElement, useState } from 'react'
-import { listWalls, pairWall, steerWall, unpairWall, type Wall } from '#contract/command/walls'
+import { listWalls, steerWall, unpairWall, type Wall } from '#contract/command/walls'
 import { containsText } from '#search'
 import {
   describeBoard,
+  pairAndName,
   pairingFields,
   steeringConflictLabels,
-  toPairing,
   toSettings,
   toSteeringValues,
   useSteeringFields,
@@ -16,7 +16,7 @@ import {
 import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useAction, useOperation } from '../../../shared/query.ts'
+import { useAction, useAsyncAction, useOperation } from '../../../shared/query.ts'
 import { CheckboxChips } from '../../ui/field/CheckboxChips.tsx'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -70,7 +70,7 @@ export function WallList(): ReactElement {
 function PairingForm({ onClose }: { onClose: (wallId?: string) => void }): ReactElement {
   const t = useT()
   const toast = useToast()
-  const action = useAction(pairWall)
+  const action = useAsyncAction(pairAndName)
   const draft = useDraft('wall.new', { code: '', name: t('walls.defaultName') }, ['code'])
   return (
     <Form
@@ -78,7 +78,7 @@ function PairingForm({ onClose }: { onClose: (wallId?: string) => void }): React
       action={action}
       fields={pairingFields()}
       submitLabel={t('walls.pair')}
-      onSend={(values) => action.run({ body: toPairing(values) })}
+      onSend={(values) => action.run(values)}
       onDone={({ id }) => {
         toast(t('walls.paired'))
         onClose(id)

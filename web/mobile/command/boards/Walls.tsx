@@ -1,18 +1,18 @@
 /** The phone as a remote control for the unit's walls. */
 import { type ReactElement, useState } from 'react'
-import { listWalls, pairWall, steerWall, unpairWall, type Wall } from '#contract/command/walls'
+import { listWalls, steerWall, unpairWall, type Wall } from '#contract/command/walls'
 import {
   describeBoard,
+  pairAndName,
   pairingFields,
   steeringConflictLabels,
-  toPairing,
   toSettings,
   toSteeringValues,
   useSteeringFields,
   wallAddress,
 } from '../../../shared/command/boards/wallForms.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useAction, useOperation } from '../../../shared/query.ts'
+import { useAction, useAsyncAction, useOperation } from '../../../shared/query.ts'
 import { useFormValues } from '../../../shared/questions.ts'
 import { Chips } from '../../ui/Chips.tsx'
 import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
@@ -91,7 +91,7 @@ function WallCard({ wall }: { wall: Wall }): ReactElement {
 
 function PairingSheet({ onClose }: { onClose: () => void }): ReactElement {
   const t = useT()
-  const { run, busy, problem } = useAction(pairWall)
+  const { run, busy, problem } = useAsyncAction(pairAndName)
   const answers = useFormValues({ code: '', name: t('walls.defaultName') })
   return (
     <FormSheet
@@ -101,7 +101,7 @@ function PairingSheet({ onClose }: { onClose: () => void }): ReactElement {
       problem={problem}
       fields={pairingFields()}
       answers={answers}
-      onSend={() => run({ body: toPairing(answers.value) })}
+      onSend={() => run(answers.value)}
       onClose={onClose}
     />
   )

@@ -2,7 +2,8 @@
 import type { ReactElement } from 'react'
 import { type Alarm, incidentLevels } from '#contract/command/alarms'
 import { type BoardKey, boardKeys, getBoard, listBoardAlarms } from '#contract/command/boards'
-import { rotationSeconds, type Wall, type WallSettings } from '#contract/command/walls'
+import { pairWall, rotationSeconds, steerWall, type Wall, type WallSettings } from '#contract/command/walls'
+import { call } from '../../client.ts'
 import { formatTimestamp } from '../../dates.ts'
 import type { ConflictLabels } from '../../form/EditConflict.tsx'
 import { translate as t } from '../../i18n.ts'
@@ -21,11 +22,11 @@ export const pairingFields = (): Questions<{ code: string; name: string }> => ({
   name: { type: 'text', longest: 40, label: t('walls.name') },
 })
 
-/** The wall shows the code with a space, which a user may type. */
-export const toPairing = ({ code, name }: { code: string; name: string }): { code: string; name: string } => ({
-  code: code.normalize('NFKC').replaceAll(/\s/g, ''),
-  name,
-})
+/** Pairs a wall by a code as it was typed. A repeated pairing returns the first name, which the user may have edited after a lost response. */
+export async function pairAndName({ code, name }: { code: string; name: string }): Promise<Wall> {
+  const wall = await call(pairWall, { body: { code: code.normalize('NFKC').replaceAll(/\s/g, ''), name } })
+  return wall.name === name.trim() ? wall : call(steerWall, { params: { wallId: wall.id }, body: { name, version: wall.version } })
+}
 
 /** An empty text stands for null. */
 const describeAlarm = ({ isDrill, areaName, title, level, since }: Alarm): string =>
