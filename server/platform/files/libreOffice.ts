@@ -70,6 +70,9 @@ async function runLibreOffice(content: Buffer, importFilter: string, extension: 
   }
 }
 
+/** What is printed if LibreOffice lacks a library, or its sandbox cannot start. */
+const installationFault = /error while loading shared libraries|bwrap: /
+
 async function convert(content: Buffer, target: 'pdf' | 'docx', field: string): Promise<Buffer> {
   assertNoTransaction('a document')
   const label = target === 'pdf' ? 'PDF' : '.docx'
@@ -91,11 +94,17 @@ async function convert(content: Buffer, target: 'pdf' | 'docx', field: string): 
     runLibreOffice(source, filter, target, target === 'pdf' ? pdfFilter : wordFilters.docx).catch((error: NodeJS.ErrnoException) => {
       if (error.syscall === 'spawn soffice')
         throw refuse('FILE_TYPE_REFUSED', '服务器未安装 LibreOffice，无法转换该文件', 'The server has no LibreOffice to convert this file')
-      const failure = refuse(
-        'FILE_NOT_READABLE',
-        '文件转换失败，可能已损坏或设有密码',
-        'The file could not be converted. It may be damaged or have a password',
-      )
+      const failure = installationFault.test(error.message)
+        ? refuse(
+            'FILE_NOT_READABLE',
+            '服务器上的 LibreOffice 无法运行，暂不能转换该文件',
+            'The server’s LibreOffice does not run, so this file cannot be converted',
+          )
+        : refuse(
+            'FILE_NOT_READABLE',
+            '文件转换失败，可能已损坏或设有密码',
+            'The file could not be converted. It may be damaged or have a password',
+          )
       throw Object.assign(failure, { cause: error.message })
     }),
   )

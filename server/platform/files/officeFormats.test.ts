@@ -1,3 +1,6 @@
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { createCompoundFile, createRtf, createZipWithParts } from '../../test/fixtures/officeFiles.ts'
@@ -42,4 +45,15 @@ test('without LibreOffice, a .doc is refused with the remedy', async () => {
 test('a .doc with a fraction that the conversion would drop is refused', async () => {
   const doc = Buffer.concat([createCompoundFile(['WordDocument']), Buffer.from('\u0013 eq \\f(2,3)\u0015', 'utf16le')])
   await expect(convertWordToDocx(doc)).rejects.toHaveProperty('sentence.zh', expect.stringContaining('域公式'))
+})
+
+test('a LibreOffice that cannot start is named, and the file is not called damaged', async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'yigongli-soffice-'))
+  const script = '#!/bin/sh\necho "error while loading shared libraries: libXinerama.so.1" >&2\nexit 127\n'
+  writeFileSync(join(folder.path, 'soffice'), script, { mode: 0o755 })
+  vi.stubEnv('PATH', folder.path)
+  await expect(convertWordToDocx(createRtf('通知'))).rejects.toMatchObject({
+    code: 'FILE_NOT_READABLE',
+    sentence: { zh: expect.stringMatching(/LibreOffice 无法运行.*另存为 \.docx/) },
+  })
 })
