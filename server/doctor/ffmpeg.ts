@@ -10,12 +10,11 @@ import { tryFeature } from './report.ts'
 const { signal } = new AbortController()
 const remedy = '请安装 FFmpeg 4.2 以上版本，须带 libx264。 / Install FFmpeg 4.2 or newer, built with libx264.'
 
-/** Writes three seconds of H.264 and AAC, so that the trial also needs their decoders, which some systems leave out. */
-async function createClip(folder: string): Promise<string> {
+/** Writes `clip.mkv`: three seconds of H.264 and AAC, so that the trial also needs their decoders, which some systems leave out. */
+async function createClip(folder: string): Promise<void> {
   const args = '-f lavfi -i testsrc=d=3:s=160x90:r=15 -f lavfi -i sine=d=3 -c:v libx264 -pix_fmt yuv420p -c:a aac clip.mkv'
   const { isSuccess, errors } = await runProgram('ffmpeg', args.split(' '), { folder, signal, timeLimitSeconds: 120 })
   if (!isSuccess) throw new Error(errors.trim())
-  return join(folder, 'clip.mkv')
 }
 
 /** @throws Error with FFmpeg's messages if the clip gives no segment */
@@ -31,14 +30,14 @@ async function encodeLive(clip: string): Promise<void> {
 export async function tryFfmpeg(): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'yigongli-doctor-'))
   try {
-    let clip = ''
+    const clip = join(folder, 'clip.mkv')
     const canTranscode = await tryFeature(
       'FFmpeg：音视频转码 / transcoding',
       `上传的音视频无法转码，也无法直播。 / Uploads are not transcoded, and live broadcasts do not work.\n${remedy}`,
       async () => {
         const missing = ['ffmpeg', 'ffprobe'].find((name) => findProgram(name) === undefined)
         if (missing !== undefined) throw new Error(`PATH 中没有 ${missing} / ${missing} is not on PATH`)
-        clip = await createClip(folder)
+        await createClip(folder)
         await transcode(await probe(clip, signal), null, { folder, signal, onProgress() {} })
       },
     )
