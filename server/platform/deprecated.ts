@@ -108,7 +108,7 @@ export { isContributorSql as isOneOf } from './operations/guards.ts'
 /** @deprecated Use `handleAuditedRead`. */
 export { handleAuditedRead as handleReading } from './operations/readQuota.ts'
 /** @deprecated Use `timestampKey`. */
-export { timestampKey as keyOfMoment } from './db/pagination.ts'
+export { timestampKey as keyOfMoment } from './db/listOrder.ts'
 /** @deprecated Use `TaskSource`. */
 export type { TaskSource as TasksOf } from './operations/tasks.ts'
 /** @deprecated Use `uuidFromHash`. */

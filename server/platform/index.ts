@@ -31,9 +31,9 @@ export { contains, containsNormalized, matchesSearch, selectCandidates, type Tex
 export { type Account, type Caller, onBehalfOf, type Node, type Post, Scope } from './db/caller.ts'
 export { Context, type EventInput, onCommit } from './db/context.ts'
 export { assertNoTransaction, transact, transactWithRetry } from './db/transact.ts'
-export { newestFirst } from './db/listOrder.ts'
+export { newestFirst, timestampKey } from './db/listOrder.ts'
 export { type ListPage, listPage, type ListQuery, type RowSource, selectFrom, slicePage } from './db/listPage.ts'
-export { afterCursor, timestampKey, pageBy, pageByOffset, pageOf } from './db/pagination.ts'
+export { afterCursor, pageBy, pageByOffset, pageOf } from './db/pagination.ts'
 export { findFewIds } from './db/fewIds.ts'
 export { compileSql, openPool, type Pool, type RawBuilder, sql, withHooks } from './db/database.ts'
 export {

@@ -2,7 +2,10 @@
 import { invalidCursor } from '../runtime/errors.ts'
 import { isDay, isId } from '../runtime/inputPatterns.ts'
 import { type RawBuilder, sql } from './database.ts'
-import { timestampKey } from './pagination.ts'
+
+/** SQL: this column's timestamp with microseconds, as a cursor holds it. */
+export const timestampKey = (column: RawBuilder<unknown>): RawBuilder<string> =>
+  sql<string>`to_char(${column} at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`
 
 const momentPattern = /^(\d{4}-\d\d-\d\d)T([01]\d|2[0-3]):[0-5]\d:[0-5]\d\.\d{6}Z$/
 

@@ -14,6 +14,7 @@ import {
   toKeyTexts,
   toOrderTerms,
 } from './listOrder.ts'
+import { pageBy, readOffset } from './pagination.ts'
 import { matchesSearch } from './textSearch.ts'
 
 type Sql = RawBuilder<unknown>
@@ -85,13 +86,8 @@ async function toSortKey(ctx: Context, [type, value]: SortValue, isDescending: b
   return isDescending ? [type, key, 'desc'] : [type, key]
 }
 
-function readOffset({ cursor = '0' }: Pick<ListQuery, 'cursor'>): number {
-  if (!/^\d{1,8}$/.test(cursor)) throw invalidCursor()
-  return Number(cursor)
-}
-
 function positionByOffset(query: ListQuery, orderTerms: Sql): Position {
-  const offset = readOffset(query)
+  const offset = readOffset(query.cursor)
   return { keys: [], orderTerms, offset, toCursor: () => String(offset + query.limit) }
 }
 
@@ -144,7 +140,7 @@ async function buildCondition<Query extends ListQuery>(query: Query, list: ListD
  * @throws DomainError INVALID unless the cursor is a `next` of this function
  */
 export function slicePage<Row>(rows: readonly Row[], query: Pick<ListQuery, 'cursor' | 'limit'>): ListPage<Row> {
-  const offset = readOffset(query)
+  const offset = readOffset(query.cursor)
   const end = offset + query.limit
   return { items: rows.slice(offset, end), next: end < rows.length ? String(end) : null }
 }
@@ -181,9 +177,8 @@ export async function listPage<Query extends ListQuery, Row>(
   const rows = await ctx.query(sql<Row & { listKeys: (string | null)[] }>`
     select ${list.columns}, ${toKeyTexts(keys)}::text[] as list_keys from ${list.from} where ${condition} and ${isAfterCursor}
     order by ${orderTerms} limit ${query.limit + 1} ${offset === undefined ? sql`` : sql`offset ${offset}`}`)
-  const last = rows.length > query.limit ? rows[query.limit - 1] : undefined
-  const items = rows.slice(0, query.limit).map(({ listKeys: _listKeys, ...row }) => row as Row)
-  const page = { items, next: last === undefined ? null : toCursor(last.listKeys) }
+  const { items, next } = pageBy(rows, query.limit, (last) => toCursor(last.listKeys))
+  const page = { items: items.map(({ listKeys: _listKeys, ...row }) => row as Row), next }
   if (query.total === undefined || query.cursor !== undefined) return page
-  return { ...page, total: last === undefined ? items.length : await countRows(ctx, list, condition) }
+  return { ...page, total: next === null ? items.length : await countRows(ctx, list, condition) }
 }

@@ -1,13 +1,7 @@
-/** Keyset pagination by timestamp and id, newest first. The cursor is the position of a page's last row. */
+/** The parts of paging, for `listPage` and for a query that it cannot express. */
 import { type RawBuilder, sql } from './database.ts'
 import { invalidCursor } from '../runtime/errors.ts'
-import { isDay, isId } from '../runtime/inputPatterns.ts'
-
-/** SQL: this column's timestamp with microseconds, in the format that `pageOf` expects. */
-export const timestampKey = (column: RawBuilder<unknown>): RawBuilder<string> =>
-  sql<string>`to_char(${column} at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`
-
-const cursorPattern = /^((\d{4}-\d\d-\d\d)T\d\d:\d\d:\d\d\.\d{6}Z)~(.{36})$/
+import { isAfterKeys, newestFirst, type OrderKey } from './listOrder.ts'
 
 /**
  * SQL: does the row come after the cursor?
@@ -19,9 +13,11 @@ export function afterCursor(
   sorted: { at: RawBuilder<unknown>; id: RawBuilder<unknown>; rising?: boolean },
 ): RawBuilder<boolean> {
   if (cursor === undefined) return sql<boolean>`true`
-  const [, at, day, id] = cursorPattern.exec(cursor) ?? []
-  if (at === undefined || !isDay(day) || !isId(id) || Number.isNaN(Date.parse(at))) throw invalidCursor()
-  return sql<boolean>`(${sorted.at}, ${sorted.id}) ${sorted.rising === true ? sql`>` : sql`<`} (${at}::timestamptz, ${id}::uuid)`
+  const oldestFirst: OrderKey[] = [
+    ['moment', sorted.at],
+    ['id', sorted.id],
+  ]
+  return isAfterKeys(sorted.rising === true ? oldestFirst : newestFirst(sorted.at, sorted.id), cursor.split('~'))
 }
 
 /** Builds a page and the next cursor from up to `limit + 1` rows. @param toCursor makes the cursor from the page's last row */
@@ -37,16 +33,21 @@ export function pageOf<Row extends { id: string; key: string }>(rows: readonly R
   return { items: items.map(({ key: _key, ...row }) => row), next }
 }
 
+/** Reads a cursor that is a row number. @throws DomainError INVALID for any other */
+export function readOffset(cursor = '0'): number {
+  if (!/^\d{1,8}$/.test(cursor)) throw invalidCursor()
+  return Number(cursor)
+}
+
 /**
  * Pages by row number, for an order that has no usable key.
  * @returns the `limit … offset …` clause, and a function that makes the page from the rows that it selects
  * @throws DomainError INVALID unless the cursor is such a page's `next`
  */
-export function pageByOffset({ cursor = '0', limit }: { cursor?: string | undefined; limit: number }): {
+export function pageByOffset({ cursor, limit }: { cursor?: string | undefined; limit: number }): {
   clause: RawBuilder<unknown>
   toPage: <Row>(rows: readonly Row[]) => { items: Row[]; next: string | null }
 } {
-  if (!/^\d{1,8}$/.test(cursor)) throw invalidCursor()
-  const offset = Number(cursor)
+  const offset = readOffset(cursor)
   return { clause: sql`limit ${limit + 1} offset ${offset}`, toPage: (rows) => pageBy(rows, limit, () => String(offset + limit)) }
 }
