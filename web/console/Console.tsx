@@ -13,7 +13,7 @@ import { isOfflineEnabled, ConsoleOfflineSync } from './core/cases/counter/offli
 import { Frame } from './frame/Frame.tsx'
 import { findInitialPost } from './frame/initialPost.ts'
 import { ThemeProvider } from './frame/ThemeProvider.tsx'
-import { clearAllDrafts } from './ui/field/draft.ts'
+import { clearAllDrafts } from '../shared/form/draft.ts'
 import { ToastProvider } from './ui/toast.tsx'
 
 const FirstRun = lazy(async () => ({ default: (await import('./administration/setup/FirstRun.tsx')).FirstRun }))

@@ -21,7 +21,7 @@ import { setLargeText, chooseTheme, useLargeText, useTheme } from '../../shared/
 import { Logo, useBranding } from '../../shared/branding.tsx'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
-import { clearAllDrafts } from '../ui/field/draft.ts'
+import { clearAllDrafts } from '../../shared/form/draft.ts'
 import { usePermission } from '../ui/permissions.ts'
 
 interface ConsoleHeaderProps {

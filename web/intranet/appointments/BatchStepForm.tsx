@@ -2,7 +2,7 @@
 import { Checkbox, Input } from 'antd'
 import { useState } from 'react'
 import { type BatchItem, type BatchStep, batchSteps, takeBatchStep } from '#contract/intranet/batches'
-import { useDraft } from '../../console/ui/field/draft.ts'
+import { useDraft } from '../../shared/form/draft.ts'
 import { Form } from '../../console/ui/field/Form.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
 import { DataTable } from '../../console/ui/list/DataTable.tsx'

@@ -2,7 +2,7 @@
 import { Button } from 'antd'
 import { declareTies, listMyReviews, putVerdict, reviewerVerdicts } from '#contract/intranet/judging'
 import type { ReturnsOf } from '#contract/operation'
-import { useDraft } from '../../console/ui/field/draft.ts'
+import { useDraft } from '../../shared/form/draft.ts'
 import { Form } from '../../console/ui/field/Form.tsx'
 import { DescriptionList } from '../../console/ui/list/DescriptionList.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'

@@ -2,7 +2,7 @@
 import { Select } from 'antd'
 import { trainingTypes } from '#contract/intranet/personnel'
 import { listServants, listTrainings, recordTraining } from '#contract/intranet/servants'
-import { useDraft } from '../../console/ui/field/draft.ts'
+import { useDraft } from '../../shared/form/draft.ts'
 import { Field } from '../../console/ui/field/Field.tsx'
 import { Form } from '../../console/ui/field/Form.tsx'
 import { NativeSelect } from '../../console/ui/field/NativeSelect.tsx'

@@ -3,7 +3,7 @@ import { returnReply } from '#contract/administration/formFollowUp'
 import type { Reply } from '../../../shared/administration/forms/forms.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useFormParams } from './officeForm.ts'
 

@@ -15,7 +15,7 @@ import { DocumentView } from '../../../shared/administration/knowledge/DocumentV
 import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { newIdFor } from '../../ui/field/draft.ts'
+import { newIdFor } from '../../../shared/form/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'

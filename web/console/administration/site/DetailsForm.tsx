@@ -3,7 +3,7 @@ import { type getSiteSettings, putSiteDetails } from '#contract/administration/s
 import type { ReturnsOf } from '#contract/operation'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 
 interface DetailsFormProps {

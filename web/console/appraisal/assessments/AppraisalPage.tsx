@@ -33,7 +33,7 @@ import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { type SelectedAssessment, WithAssessment } from './WithAssessment.tsx'
 import { useFormValues } from '../../../shared/questions.ts'
 import { EditConflict } from '../../../shared/form/EditConflict.tsx'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 type AppraisalData = z.output<typeof Appraisal>
 type Report = AppraisalData['reports'][number]

@@ -8,7 +8,7 @@ import '../../../shared/command/incidents/translations.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { AreaSelect } from '../../directory/agencies/manage/AreaSelect.tsx'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useToast } from '../../ui/toast.tsx'
 

@@ -6,7 +6,7 @@ import { call } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 

@@ -8,7 +8,7 @@ import { columnKinds, type FormColumn, putForm, type ReportForm } from '#contrac
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { completeFilters, FiltersField } from '../analytics/FiltersField.tsx'

@@ -5,7 +5,7 @@ import { listMemberMerges, undoMemberMerge, undoMergeEffect } from '#contract/di
 import { listMembers } from '#contract/directory/members'
 import { addTranslations, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { SearchField } from '../../ui/field/SearchField.tsx'
 import { DataTable } from '../../ui/list/DataTable.tsx'

@@ -7,7 +7,7 @@ import { CorrectionPreview, isPossible } from '../../../shared/form/CorrectionPr
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { DataTable } from '../../ui/list/DataTable.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'

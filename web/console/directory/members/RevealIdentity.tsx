@@ -10,7 +10,7 @@ import { useAction } from '../../../shared/query.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import type { RevealedNumbers } from './input.ts'
 import { Form } from '../../ui/field/Form.tsx'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import type { Member } from './member.ts'
 
 interface RevealIdentityProps {

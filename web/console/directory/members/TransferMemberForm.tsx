@@ -11,7 +11,7 @@ import { useToday } from '../../ui/field/today.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { Form } from '../../ui/field/Form.tsx'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import type { Member } from './member.ts'
 
 export function TransferMemberForm({ member }: { member: Member }) {

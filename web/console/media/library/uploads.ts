@@ -4,7 +4,7 @@ import type { DetailedError, Upload } from 'tus-js-client'
 import { getAsset, listAssets, putAsset } from '#contract/media/library'
 import { call, callerHeaders } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
-import { onDraftsCleared } from '../../ui/field/draft.ts'
+import { onDraftsCleared } from '../../../shared/form/draft.ts'
 import type { AssetDetail } from './assets.ts'
 
 export interface UploadProgress {

@@ -9,7 +9,7 @@ import { listTrustedKeys, rotateIssuerKey, type TrustedKey as Shape, withdrawKey
 import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { newIdFor, useDraft } from '../../ui/field/draft.ts'
+import { newIdFor, useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { MomentField } from '../../ui/field/MomentField.tsx'
 import { useToday } from '../../ui/field/today.ts'

@@ -1,6 +1,6 @@
 /** Destination fields, shared by the departure form and the step forms. */
 import { useT } from '../../../shared/i18n.ts'
-import type { Draft } from '../../ui/field/draft.ts'
+import type { Draft } from '../../../shared/form/draft.ts'
 import type { Questions } from '../../../shared/questions.ts'
 import { AreaField, type Area } from './AreaField.tsx'
 

@@ -19,7 +19,7 @@ import {
 import { useAction } from '../../../shared/query.ts'
 import { createRowEditor, type FormState, optionsFrom } from '../../../shared/questions.ts'
 import { CheckboxChips } from '../../ui/field/CheckboxChips.tsx'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { Fields } from '../../ui/form/Fields.tsx'
 

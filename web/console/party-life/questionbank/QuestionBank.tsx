@@ -10,7 +10,7 @@ import { formatKey, QuestionList } from '../../../shared/party-life/questionbank
 import { useOperation } from '../../../shared/query.ts'
 import { ImportFlow } from '../../administration/imports/ImportFlow.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
-import { newIdFor } from '../../ui/field/draft.ts'
+import { newIdFor } from '../../../shared/form/draft.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { useList } from '../../ui/list/useList.ts'

@@ -5,7 +5,7 @@ import { isChoice, optionLetters, questionTypes } from '#contract/party-life/qui
 import { useT } from '../../../shared/i18n.ts'
 import '../../../shared/party-life/questionbank/translations.ts'
 import { useAction } from '../../../shared/query.ts'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 
 interface QuestionFormProps {

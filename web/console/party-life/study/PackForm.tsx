@@ -7,7 +7,7 @@ import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { Form } from '../../ui/field/Form.tsx'
-import { newIdFor, useDraft } from '../../ui/field/draft.ts'
+import { newIdFor, useDraft } from '../../../shared/form/draft.ts'
 import { RowButtons } from '../../ui/field/RowButtons.tsx'
 import { type PartFormValues, PartFields } from './PartFields.tsx'
 

@@ -6,7 +6,7 @@ import { type listPartners, partnerKinds, putPartner, revokePartner } from '#con
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
-import { useDraft } from '../../ui/field/draft.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 import { Field } from '../../ui/field/Field.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'

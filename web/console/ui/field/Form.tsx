@@ -10,9 +10,9 @@ import { errorPathsOf, type Questions } from '../../../shared/questions.ts'
 import { useToast } from '../toast.tsx'
 import { Fields } from '../form/Fields.tsx'
 import { ConfirmPanel } from './ConfirmPanel.tsx'
-import type { Draft } from './draft.ts'
+import type { Draft } from '../../../shared/form/draft.ts'
 import { FormError } from './FormError.tsx'
-import { useSaveKey } from './keyboard.ts'
+import { useSaveKey } from '../../../shared/form/useSaveKey.ts'
 import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
 
 type FieldLabels<Value> = { readonly [Name in keyof Value]?: string }

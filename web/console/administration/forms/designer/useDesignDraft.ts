@@ -4,7 +4,7 @@ import type { FormDesign } from '#procedures'
 import type { Problem } from '../../../../shared/client.ts'
 import { useAction } from '../../../../shared/query.ts'
 import type { Edit } from '../../../../shared/questions.ts'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { type OfficeForm, useFormParams } from '../officeForm.ts'
 
 const maxUndoSteps = 100

@@ -10,7 +10,7 @@ import { DrawHistory } from '../../../../shared/appraisal/assessments/panels/par
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { Form } from '../../../ui/field/Form.tsx'
 import { CheckboxChips } from '../../../ui/field/CheckboxChips.tsx'

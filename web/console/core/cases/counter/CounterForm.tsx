@@ -14,7 +14,7 @@ import {
 import type { Problem } from '../../../../shared/client.ts'
 import { useLocalize } from '../../../../shared/i18n.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
-import { useSaveKey } from '../../../ui/field/keyboard.ts'
+import { useSaveKey } from '../../../../shared/form/useSaveKey.ts'
 import { CounterField } from './CounterField.tsx'
 import { focusNextStop, focusFirstError } from './focusStops.ts'
 import { serverDayOf } from './useCounter.ts'

@@ -5,7 +5,7 @@ import { type listDirectory, putAgency } from '#contract/directory/directory'
 import type { ReturnsOf } from '#contract/operation'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { AreaSelect } from './AreaSelect.tsx'
 

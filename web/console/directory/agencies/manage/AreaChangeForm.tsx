@@ -5,7 +5,7 @@ import { type AreaChange, previewAreaChange, putAreaChange } from '#contract/dir
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { useDebounced } from '../../../../shared/useDebounced.ts'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { AreaSelect } from './AreaSelect.tsx'
 

@@ -5,7 +5,7 @@ import { putArea } from '#contract/directory/directory'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { AreaSelect } from './AreaSelect.tsx'
 

@@ -2,7 +2,7 @@
 import { type Bounds, putServedBounds } from '#contract/directory/directory'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { NumberField } from '../../../ui/field/NumberField.tsx'
 

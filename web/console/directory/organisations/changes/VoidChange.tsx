@@ -5,7 +5,7 @@ import { previewVoidChange, voidChange } from '#contract/directory/organisationV
 import { CorrectionPreview, isPossible } from '../../../../shared/form/CorrectionPreview.tsx'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 

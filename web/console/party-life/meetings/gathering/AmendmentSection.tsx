@@ -5,7 +5,7 @@ import { initialAmendment, useAmendmentForm } from '../../../../shared/party-lif
 import { CorrectionPreview, isPossible } from '../../../../shared/form/CorrectionPreview.tsx'
 import { type Gathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import '../../../../shared/party-life/meetings/sharedTranslations.ts'

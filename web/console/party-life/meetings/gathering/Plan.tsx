@@ -19,9 +19,9 @@ import {
   withSuggestions,
 } from '../../../../shared/party-life/meetings/plan.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
-import { useSaveKey } from '../../../ui/field/keyboard.ts'
+import { useSaveKey } from '../../../../shared/form/useSaveKey.ts'
 import { pathToGathering } from '../../../ui/urls.ts'
 import { useToast } from '../../../ui/toast.tsx'
 import { AgendaFields } from './AgendaFields.tsx'

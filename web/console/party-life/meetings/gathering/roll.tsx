@@ -7,7 +7,7 @@ import { useCallback, useEffect, useSyncExternalStore } from 'react'
 import { putAttendance } from '#contract/party-life/attendance'
 import { attendanceStates } from '#contract/party-life/meetings'
 import type { Problem } from '../../../../shared/client.ts'
-import { onDraftsCleared } from '../../../ui/field/draft.ts'
+import { onDraftsCleared } from '../../../../shared/form/draft.ts'
 import { type Gathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
 
 export type RollRow = Gathering['roster'][number]

@@ -5,7 +5,7 @@ import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { Form } from '../../../ui/field/Form.tsx'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { useToast } from '../../../ui/toast.tsx'
 
 export function Password() {

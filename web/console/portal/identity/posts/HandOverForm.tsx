@@ -2,7 +2,7 @@
 import { handOverPost } from '#contract/portal/posts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import type { PostAssignment } from './EndPost.tsx'
 

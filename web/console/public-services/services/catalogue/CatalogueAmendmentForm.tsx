@@ -7,7 +7,7 @@ import { call, Problem } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../../shared/query.ts'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToday } from '../../../ui/field/today.ts'
 

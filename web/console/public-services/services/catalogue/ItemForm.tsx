@@ -5,7 +5,7 @@ import { putItem } from '#contract/directory/directory'
 import { categories, itemLevels, itemStatuses, itemTypes } from '#procedures/services'
 import { dynamicKey, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { NumberField } from '../../../ui/field/NumberField.tsx'
 

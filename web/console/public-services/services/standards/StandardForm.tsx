@@ -6,7 +6,7 @@ import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { optionsFrom } from '../../../../shared/questions.ts'
 import { AreaField } from '../../../party-life/floating/AreaField.tsx'
-import { useDraft } from '../../../ui/field/draft.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 
 /** An empty day is ''. `version` is undefined for a new standard. */

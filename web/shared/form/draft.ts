@@ -1,7 +1,7 @@
 /** Form drafts in sessionStorage. A draft survives a reload of the tab and stays until the server confirms the save. */
 import { useRef, useState } from 'react'
-import { newId } from '../../../shared/device.ts'
-import type { Edit } from '../../../shared/questions.ts'
+import { newId } from '../device.ts'
+import type { Edit } from '../questions.ts'
 
 const prefix = 'yigongli.draft.'
 
