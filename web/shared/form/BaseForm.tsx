@@ -3,7 +3,7 @@ import { type ComponentProps, type ReactElement, useEffect, useImperativeHandle,
 import type { Problem } from '../client.ts'
 import { useSaveKey } from './useSaveKey.ts'
 
-export interface BaseFormProps extends Omit<ComponentProps<'form'>, 'onSubmit'> {
+export interface BaseFormProps extends Omit<ComponentProps<'form'>, 'action' | 'onSubmit'> {
   /** Nothing is submitted while it is busy. A new problem moves the focus to the first invalid field. */
   action?: { busy: boolean; problem: Problem | null } | undefined
   /** False disables submitting. */
