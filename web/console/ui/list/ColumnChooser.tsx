@@ -66,6 +66,7 @@ export function ColumnChooser<Row>({ shown, optional, setShown, showAll }: Colum
           {optional.map((column) => (
             <Checkbox key={column.key} checked={shown.includes(column)} onChange={({ target }) => setShown(column.key, target.checked)}>
               {column.title}
+              {column.hideWhenNarrow && <small className="only-when-narrow quiet">{t('lists.hiddenWhenNarrow')}</small>}
             </Checkbox>
           ))}
           <Button type="link" size="small" onClick={showAll}>
