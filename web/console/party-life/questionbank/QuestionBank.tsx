@@ -47,9 +47,20 @@ export function QuestionBank({ organisation: { id: organisationId } }: { organis
       empty={t('bank.empty')}
       idOf={(row) => row.id}
       columns={[
-        { key: 'stem', title: t('bank.stem'), cell: (row) => <b>{shorten(row.stem, 32)}</b> },
+        {
+          key: 'stem',
+          title: t('bank.stem'),
+          cell: (row) => <b>{shorten(row.stem, 32)}</b>,
+          exportAs: { [t('bank.stem')]: (row) => row.stem },
+        },
         { key: 'type', title: t('bank.type'), cell: (row) => t(questionTypes.words[row.type]) },
-        { key: 'key', title: t('bank.key'), hideWhenNarrow: true, cell: (row) => shorten(formatKey(row), 10) },
+        {
+          key: 'key',
+          title: t('bank.key'),
+          hideWhenNarrow: true,
+          cell: (row) => shorten(formatKey(row), 10),
+          exportAs: { [t('bank.key')]: formatKey },
+        },
         { key: 'usage', title: t('bank.usage'), hideWhenNarrow: true, cell: (row) => t(questionUsages.words[row.usage]) },
         { key: 'topic', title: t('bank.topic'), hideWhenNarrow: true, cell: (row) => row.topic },
         { key: 'owner', title: t('bank.owner'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },

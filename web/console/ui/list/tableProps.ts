@@ -11,7 +11,7 @@ export interface Column<Row> {
   namesRow?: boolean
   /** Hides the column when space is limited. */
   hideWhenNarrow?: boolean
-  /** The columns that replace it in an exported file, by title: for a date without its year, or a cell with several values. */
+  /** The columns that replace it in an exported file, by title: for a shortened text, a date without its year, or several values. */
   exportAs?: Record<string, (row: Row) => ReactNode>
 }
 
