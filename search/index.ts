@@ -7,4 +7,4 @@ export { listedWords, listKeywords, parseQuery, type SearchQuery, splitWords } f
 export { type ScoredDocument, scoreDocuments } from './rank.ts'
 export { rank, toResults, toSearchItem } from './results.ts'
 export { createIndex, type SearchIndex } from './searchIndex.ts'
-export { containsText, containsWords } from './textMatch.ts'
+export { containsText, containsWords } from './text/index.ts'

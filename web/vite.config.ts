@@ -154,7 +154,7 @@ const firstVisitFiles = [
 const firstVisitRules = [
   'rules/(dates|enteredSchedules)',
   'rules/party-life/(annualWork|dutiesSuggestion|gatheringKinds|phases)',
-  'search/(normalize|textMatch)',
+  'search/(normalize|text/index)',
   'procedures/engine/person',
 ]
 const firstVisitContract = new RegExp(

@@ -202,7 +202,8 @@ export const listMembers = operation({
     /** The first and last month of joining. */
     joinedFrom: Month.optional(),
     joinedUntil: Month.optional(),
-    sort: z.enum(['name', 'joinedOn']).default('name'),
+    /** With "-" for descending. Members without a joining date come last. */
+    sort: z.enum(['name', '-name', 'joinedOn', '-joinedOn']).default('name'),
     asOf: Day.optional(),
   }),
   /** `more` is true if the matches exceed the counting limit. The totals then cover only the first matches. */

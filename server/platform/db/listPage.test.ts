@@ -81,7 +81,7 @@ const read = (query: Query, paging: keyof typeof orders = 'keys', all = rows) =>
         from: tableOf(all),
         where: sql`r.kind = 'EVEN' or r.kind = 'ODD'`,
         filters: { kind: sql`r.kind`, above: (above) => sql`r.count > ${above} or r.count is null` },
-        search: [sql`r.name`, sql`r.kind`],
+        search: { names: [sql`r.name`], texts: [sql`r.kind`] },
         sorts,
         ...orders[paging],
       },

@@ -2,6 +2,7 @@
 import { maxListTotal } from '#contract/operation'
 import { invalidCursor } from '../runtime/errors.ts'
 import { isId } from '../runtime/inputPatterns.ts'
+import { matchesSearch, type Searched } from '../search/matcher.ts'
 import type { Context } from './context.ts'
 import { type RawBuilder, sql } from './database.ts'
 import {
@@ -15,7 +16,6 @@ import {
   toOrderTerms,
 } from './listOrder.ts'
 import { pageBy, readOffset } from './pagination.ts'
-import { matchesSearch } from './textSearch.ts'
 
 type Sql = RawBuilder<unknown>
 
@@ -42,8 +42,8 @@ export type ListDefinition<Query extends ListQuery, Row> = RowSource<Row> & {
   where: Sql
   /** By query parameter: the column that must equal it, or a function that makes the condition. An absent parameter adds none. */
   filters?: { [Name in keyof Query]?: Sql | ((value: NonNullable<Query[Name]>) => Sql | Promise<Sql>) }
-  /** The texts in which `q` is looked for. */
-  search?: readonly Sql[]
+  /** The names and texts in which `q` is looked for. */
+  search?: Searched<Sql>
   /**
    * The default order, which must end in a unique value. With keys, a page starts after the last row of the one before, so a row that is
    * added meanwhile repeats no other. With the terms of an `order by`, the cursor is a row number.
@@ -159,7 +159,7 @@ async function countRows(ctx: Context, source: RowSource<unknown>, condition: Sq
  *       from: sql`news.article a`,
  *       where: sql`a.node_id = ${node.id}`,
  *       filters: { state: sql`a.state` },
- *       search: [sql`a.title`],
+ *       search: { texts: [sql`a.title`], names: [sql`a.author`] },
  *       order: newestFirst(sql`a.updated_at`, sql`a.id`),
  *       sorts: { title: ['text', sql`a.title`] },
  *     })

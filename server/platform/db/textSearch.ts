@@ -6,25 +6,6 @@ import { type RawBuilder, sql } from './database.ts'
 export const contains = (text: RawBuilder<unknown>, searchText: string): RawBuilder<boolean> =>
   sql<boolean>`(position(lower(${searchText}) in lower(${text})) > 0 and platform.grams(${text}) @> platform.sought(${searchText}))`
 
-/** SQL: substring match that also ignores width, punctuation and spaces. A plain number is matched as typed: 104 is not 10⁴ or 10.4. Uses no index. */
-export const containsNormalized = (text: RawBuilder<unknown>, searchText: string): RawBuilder<boolean> =>
-  sql<boolean>`(strpos(lower(${text}), lower(${searchText})) > 0
-    or ${/\D/.test(searchText)} and strpos(platform.search_text(${text}), nullif(platform.search_text(${searchText}), '')) > 0)`
-
-/** A search with more words is matched only as a whole, because each word reads the text again. */
-const maxSearchWords = 6
-
-/** SQL: do the texts contain the search, or each of its words? They are compared as in `containsNormalized`. An empty search matches. */
-export function matchesSearch(texts: readonly RawBuilder<unknown>[], search = ''): RawBuilder<boolean> {
-  if (search.trim() === '') return sql`true`
-  const text = sql`concat_ws(' ', ${sql.join(texts)})`
-  const words = search.trim().split(/\s+/)
-  const hasWhole = containsNormalized(text, search.trim())
-  if (words.length === 1 || words.length > maxSearchWords) return hasWhole
-  const hasWords = words.map((word) => containsNormalized(text, word))
-  return sql<boolean>`(${hasWhole} or ${sql.join(hasWords, sql` and `)})`
-}
-
 /** Each word is a list of its synonyms. They hold only Chinese characters, lower-case letters and digits. */
 type Words = readonly (readonly string[])[]
 

@@ -137,7 +137,7 @@ function findDirectionViolation(i: Import, from: string, to: string): string | u
   if (from === 'platform') {
     if (isTest(i.from)) return undefined
     const contractFiles = ['operation', 'roles', 'characters', 'columnName', 'portal/pictureSize']
-    const allowed = [...contractFiles.map((name) => `#contract/${name}`), '#witness', '#video']
+    const allowed = [...contractFiles.map((name) => `#contract/${name}`), '#search/text', '#witness', '#video']
     return allowed.includes(i.specifier) ? undefined : `the platform may import only ${allowed.join(', ')}`
   }
   if (from === 'web') {

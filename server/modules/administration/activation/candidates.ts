@@ -1,5 +1,5 @@
 /** Finds the few people that a filter can match, so that `listPeople` need not test each of a province's members. */
-import { type Context, findFewIds, type Node, type RawBuilder, Scope, sql } from '#platform'
+import { type Context, findFewIds, matchesSearch, type Node, type RawBuilder, Scope, sql } from '#platform'
 import type { Person } from './people.ts'
 
 const selectWithCode = sql`select person_id from activation.code`
@@ -12,8 +12,8 @@ const selectByState: Partial<Record<Person['state'], RawBuilder<unknown>>> = {
 }
 
 const selectByName = (place: Node, text: string): RawBuilder<unknown> => sql`
-  select coalesce(subject_id, id) from platform.account where position(${text} in name) > 0
-  union all select id from members.member where ${new Scope(place.path).covers(sql`path`)} and position(${text} in name) > 0`
+  select coalesce(subject_id, id) from platform.account where ${matchesSearch({ names: [sql`name`] }, text)}
+  union all select id from members.member where ${new Scope(place.path).covers(sql`path`)} and ${matchesSearch({ names: [sql`name`] }, text)}`
 
 /** @returns the ids of at least all people with this part of a name and this state, or undefined if they are many */
 export async function findCandidates(

@@ -6,16 +6,17 @@ import {
   type Context,
   done,
   handle,
-  type RouteHandler,
-  handleInSteps,
   handleAuditedRead,
+  handleInSteps,
   hasPhoneKeySql,
+  invalidCursor,
   isId,
   listApproved,
+  matchesSearch,
   pageBy,
+  type RouteHandler,
   type Services,
   sql,
-  invalidCursor,
 } from '#platform'
 import { activate, activateWithPhoneKey, checkCode } from './activate.ts'
 import { findCandidates } from './candidates.ts'
@@ -42,7 +43,7 @@ async function list(
   { placeId, q, state, reason, cursor, limit }: QueryOf<typeof contract.listActivationPeople>,
 ) {
   const place = await getPlace(ctx, services, placeId)
-  const where = sql`${after(cursor)} and position(${q} in name) > 0 and ${state === undefined ? sql`true` : sql`state = ${state}`}
+  const where = sql`${after(cursor)} and ${matchesSearch({ names: [sql`name`] }, q)} and ${state === undefined ? sql`true` : sql`state = ${state}`}
     and ${state === 'IN_USE' ? sql`holds_post` : sql`true`} and ${reason === undefined ? sql`true` : reasons[reason]}`
   const ids = reason === 'PHONE_CHANGED' ? await findDueIds(ctx) : await findCandidates(ctx, place, q, state)
   const people = await listPeople(ctx, place, where, limit + 1, ids)

@@ -52,7 +52,7 @@ export const listReceived = (ctx: Context, query: QueryOf<typeof listReceivedAnn
     columns: sql<ReceivedRow>`*`,
     from: sql`(${selectReceived(ctx.account.posts)}) r`,
     where: query.unsigned === undefined ? sql`true` : awaitsSignatureSql,
-    search: [sql`title`, sql`issuer_name`],
+    search: { names: [sql`issuer_name`], texts: [sql`title`] },
     order: sql`${awaitsSignatureSql} desc, received_at desc, id, organisation_id`,
     sorts: {
       title: ['text', sql`title`],

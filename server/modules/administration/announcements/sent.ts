@@ -38,7 +38,7 @@ export async function listSent(ctx: Context, query: QueryOf<typeof listSentAnnou
     from: withOriginal,
     where: sql`a.organisation_id = ${ctx.post.node.id}`,
     filters: { state: sql`a.state` },
-    search: [sql`original.title`],
+    search: { texts: [sql`original.title`] },
     order: newestFirst(sql`a.created_at`, sql`a.id`),
     sorts: { title: ['text', sql`original.title`], sendAt: ['moment', sql`a.send_at`], dueOn: ['day', sql`original.due_on`] },
   })

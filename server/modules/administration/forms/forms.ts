@@ -48,7 +48,7 @@ export const listForms = (ctx: Context, node: Node, query: QueryOf<typeof contra
     ...formRows,
     where: sql`f.node_id = ${node.id}`,
     filters: { state: formState },
-    search: [sql`f.design ->> 'title'`],
+    search: { texts: [sql`f.design ->> 'title'`] },
     order: sql`f.updated_at desc, f.id`,
     sorts: { title: ['text', sql`f.design ->> 'title'`], closesOn: ['day', sql`f.closes_on`], updatedAt: ['moment', sql`f.updated_at`] },
   })

@@ -89,11 +89,8 @@ export async function listReplies(
   const page = await listPage(ctx, query, {
     ...replyRows,
     where: withheld ? sql`false` : condition,
-    filters: {
-      state: sql`r.state`,
-      q: (q) =>
-        q === '' ? sql`true` : sql`strpos(lower(concat(a.name, ' ', ${placeName(sql`r.sender_node_id`)})), lower(${q.trim()})) > 0`,
-    },
+    filters: { state: sql`r.state` },
+    search: { names: [sql`a.name`, placeName(sql`r.sender_node_id`)] },
     order: sql`r.submitted_at desc, r.id`,
   })
   const items = page.items.map((reply) => ({
@@ -155,7 +152,7 @@ export async function listMissingUnits(
       (select reminded_on from forms.reminder where form_id = ${form.id} and unit_id = u.id)`,
     from: sql`(${units}) u`,
     where: sql`u.is_missing`,
-    filters: { q: (q) => sql`strpos(u.name, ${q.trim()}) > 0` },
+    search: { names: [sql`u.name`] },
     order: sql`u.area_code, u.path`,
   })
 }

@@ -1,4 +1,5 @@
 /** Reads the rows of a preview or a result. Every read is audited. */
+import { createMatcher } from '#platform'
 import type { ImportRow, listImportRows } from '#contract/administration/imports'
 import type { QueryOf } from '#contract/operation'
 import type { Context, Services } from '#platform'
@@ -7,15 +8,16 @@ import { definitions } from './kinds/index.ts'
 import { openOwnImport } from './records.ts'
 import { cellsOf, maskResult, sheetAt } from './rows.ts'
 
-const mentions = ({ display, problems }: StoredResult, text: string): boolean =>
-  [...Object.values(display), ...problems.flatMap(({ message }) => [message.zh, message.en])].some((each) =>
-    each.toLowerCase().includes(text),
-  )
+const toSearched = ({ display, problems }: StoredResult) => ({
+  names: Object.values(display),
+  texts: problems.flatMap(({ message }) => [message.zh, message.en]),
+})
 
 /** Loads one page of rows. Without a search, only the chunks of that page are decrypted. */
 export async function listRows(ctx: Context, services: Services, id: string, query: QueryOf<typeof listImportRows>) {
   const { filter, offset, limit } = query
-  const search = (query.q ?? '').trim().toLowerCase()
+  const search = (query.q ?? '').trim()
+  const matches = createMatcher(search)
   const { record, node, sheets } = await openOwnImport(ctx, services, id)
   const { fields } = definitions[record.kind].format(record.variant)
   const isCommitted = record.committedAt !== null
@@ -35,7 +37,7 @@ export async function listRows(ctx: Context, services: Services, id: string, que
     for (const [index, result] of results.entries()) {
       result.outcome = currentOutcome(result.outcome, chunk, isCommitted)
       const passesFilter = filter === undefined || (filter === 'warned' ? hasWarning(result) : result.outcome === filter)
-      if (!passesFilter || (search !== '' && !mentions(result, search))) continue
+      if (!passesFilter || (search !== '' && !matches(toSearched(result)))) continue
       if (total >= offset && total < offset + limit) onPage.push([index, result])
       total += 1
     }

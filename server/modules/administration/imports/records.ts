@@ -202,7 +202,7 @@ export async function listOwnImports(ctx: Context, { hierarchy }: Services, quer
     from: sql`imports.import`,
     where: importsOfCaller(ctx),
     filters: { kind: sql`kind` },
-    search: [sql`file_name`],
+    search: { texts: [sql`file_name`] },
     order: newestFirst(sql`uploaded_at`, sql`id`),
   })
   const nodes = await hierarchy.findAll(ctx, new Set(items.map(({ nodeId }) => nodeId)))

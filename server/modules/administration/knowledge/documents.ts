@@ -119,7 +119,7 @@ export const listDocuments = async (
     from: sql`knowledge.document d`,
     where: sql`${await loadReadCondition(ctx, query.county)} or ${canEditSql(ctx)}`,
     filters: { kind: sql`d.kind`, state: stateSql },
-    search: [sql`d.title`, sql`d.document_no`],
+    search: { texts: [sql`d.title`, sql`d.document_no`] },
     order: newestFirst(sql`d.created_at`, sql`d.id`),
     sorts: { title: ['text', sql`d.title`], documentNo: ['text', sql`d.document_no`], effectiveFrom: ['day', sql`d.effective_from`] },
   })

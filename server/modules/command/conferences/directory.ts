@@ -4,7 +4,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { isAgency } from '#contract/roles'
 import { findJurisdiction, withinArea } from '#modules/command/jurisdictions'
 import { organisationDisplayOrder, searchOrganisations } from '#modules/directory/organisations'
-import { type Context, type RawBuilder, Scope, sql } from '#platform'
+import { type Context, matchesSearch, type RawBuilder, Scope, sql } from '#platform'
 import { loadUnits } from './units.ts'
 
 /** The most units returned for one level, and for a search. */
@@ -40,7 +40,7 @@ const listOrganisations = (ctx: Context, { organisations }: Extent, where: RawBu
     select id from organisations.organisation where ${organisations} and ${where} order by ${organisationDisplayOrder} limit ${limit}`)
 
 async function search(ctx: Context, extent: Extent, q: string, limit: number) {
-  const agencies = await listAgencies(ctx, extent, sql`position(${q} in name) > 0`, limit)
+  const agencies = await listAgencies(ctx, extent, matchesSearch({ names: [sql`name`] }, q), limit)
   if (isAgency(ctx.post.node)) return agencies
   const { items } = await searchOrganisations(ctx, new Scope(ctx.post.node.path), { q, limit })
   return [...items.filter(({ kind }) => kind !== 'GROUP'), ...agencies]

@@ -50,7 +50,7 @@ export function listInstructions(
     ...instructionRows(ctx),
     where: sql`${query.box !== 'SENT'} and unit_id = ${id} or ${query.box !== 'RECEIVED'} and sender_unit_id = ${id}`,
     filters: { state: sql`state` },
-    search: [sql`subject`, sql`text`, sql`sender`, placeName(sql`n.unit_id`)],
+    search: { names: [sql`sender`, placeName(sql`n.unit_id`)], texts: [sql`subject`, sql`text`] },
     order: newestFirst(sql`sent_at`, sql`id`),
     sorts: { unitName: ['text', placeName(sql`n.unit_id`)], dueAt: ['moment', sql`due_at`], sender: ['text', sql`sender`] },
   })

@@ -4,7 +4,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { findJurisdiction, withinArea } from '#modules/command/jurisdictions'
 import { buildAreaFilter } from '#modules/directory/areas'
 import { placeName } from '#modules/directory/agencies'
-import { containsNormalized, type Context, listPage, newestFirst, type RawBuilder, type Secrets, sql } from '#platform'
+import { type Context, listPage, matchesSearch, newestFirst, type RawBuilder, type Secrets, sql } from '#platform'
 import { dayOf } from '#rules'
 import { listAssignments } from './assignment.ts'
 import { areaName, getVisibleIncident, incidentAreaName, severityRank, type StoredIncident } from './incident.ts'
@@ -51,10 +51,10 @@ export async function listIncidents(
       level: sql`i.level`,
       source: sql`i.source`,
       areaCode: (code) => buildAreaFilter(ctx, sql`i.area_code`, code, { isFigure: figure !== undefined }),
-      // A province has too many closed incidents to normalize their texts.
-      q: (q) => sql`position(lower(${q}) in lower(concat_ws(' ', i.number, d.title, d.address, d.description, ${incidentAreaName}))) > 0
-        or i.closed_at is null and ${containsNormalized(sql`concat_ws(' ', d.title, d.address, d.description)`, q)}
-        or exists (select from incidents.entry e where ${isSituationReport} and position(lower(${q}) in lower(e.text)) > 0)`,
+      q: (
+        q,
+      ) => sql`${matchesSearch({ names: [incidentAreaName], texts: [sql`i.number`, sql`d.title`, sql`d.address`, sql`d.description`] }, q)}
+        or exists (select from incidents.entry e where ${isSituationReport} and ${matchesSearch({ texts: [sql`e.text`] }, q)})`,
     },
     order: [['integer', isByLevel ? severityRank : sql`0::int`], ...newestFirst(sql`i.received_at`, sql`i.id`)],
   })

@@ -5,7 +5,7 @@ import { holds, isAgency, reaches, type Role, roleNames } from '#contract/roles'
 import { dutyOfficeOf, isWithinArea, withinArea } from '#modules/command/jurisdictions'
 import { findStaffedShifts } from '#modules/command/roster'
 import { findPlaces, placeName } from '#modules/directory/agencies'
-import { type Context, type Node, type RawBuilder, sql, isUsablePostSql } from '#platform'
+import { type Context, isUsablePostSql, matchesSearch, type Node, type RawBuilder, sql } from '#platform'
 
 export type Unit = Node & { areaCode: string }
 
@@ -59,7 +59,7 @@ export async function listUnits(ctx: Context, jurisdiction: NamedArea, q: string
   const match =
     q === undefined
       ? sql`g.area_code in (select unnest(above || code) from areas.area where code = ${areaCode})`
-      : sql`position(${q} in g.name) > 0`
+      : matchesSearch({ names: [sql`g.name`] }, q)
   const rows = await ctx.query(sql<{ id: string }>`
     select g.id from agencies.agency g
     where g.closed_on is null and ${match} and not exists (select from agencies.charge c where c.agency_id = g.id and c.matter = 'DISCIPLINE')

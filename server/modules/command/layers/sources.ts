@@ -1,10 +1,11 @@
 /** Where each layer's records come from, and which of them the caller may see. */
+import { splitSearch } from '#search/text'
 import { type MapLayer, mapLayers } from '#contract/command/layers'
 import { isAgency } from '#contract/roles'
 import { buildAreaFilter } from '#modules/directory/areas'
 import { isPairedWithin, terminalStateSql } from '#modules/media/terminals'
 import { selectOpenReports } from '#modules/public-services/reports'
-import { type Context, type RawBuilder, Scope, sql } from '#platform'
+import { type Context, matchesSearch, type RawBuilder, Scope, sql } from '#platform'
 import { categories } from '#procedures/reports'
 
 type Query = RawBuilder<unknown>
@@ -66,13 +67,10 @@ export const listLayers = ({ post }: Context): MapLayer[] => mapLayers.filter((l
  * @param q words that the name of the record or of its area must contain
  */
 export async function selectLayer(ctx: Context, layer: MapLayer, areaCode: string, q = ''): Promise<Query> {
-  const matches = q
-    .split(/\s+/)
-    .filter(Boolean)
-    .map(
-      (word) =>
-        sql`(position(lower(${word}) in lower(r.name)) > 0 or r.area_code in (select code from areas.area where position(${word} in short_name) > 0))`,
-    )
+  const matches = splitSearch(q).map(
+    (word) => sql`(${matchesSearch({ names: [sql`r.name`] }, word)}
+      or r.area_code in (select code from areas.area where ${matchesSearch({ names: [sql`short_name`] }, word)}))`,
+  )
   return sql`
     select ${sql.lit(layer)} as layer, r.* from (${await sources[layer](ctx)}) r ${columns}
     where ${sql.join([await buildAreaFilter(ctx, sql`r.area_code`, areaCode), ...matches], sql` and `)}`

@@ -55,7 +55,7 @@ export async function listWarnings(ctx: Context, query: QueryOf<typeof listOpera
       level: sql`w.level`,
       areaCode: (code) => buildAreaFilter(ctx, sql`w.area_code`, code),
     },
-    search: [sql`w.rule_name`, sql`a.short_name`, placeName(sql`w.unit_id`)],
+    search: { names: [sql`a.short_name`, placeName(sql`w.unit_id`)], texts: [sql`w.rule_name`] },
     order: newestFirst(sql`w.raised_at`, sql`w.id`),
     cursorRow: (id) => sql`warnings.warning w where w.id = ${id}`,
     sorts: { ruleName: ['text', sql`w.rule_name`], areaName: ['text', sql`a.short_name`], raisedAt: ['moment', sql`w.raised_at`] },

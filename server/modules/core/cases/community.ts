@@ -3,7 +3,7 @@
  */
 import { agencyId, placeName, placesWithin } from '#modules/directory/agencies'
 import { withGeographicCounty } from '#modules/directory/organisations'
-import { type Context, type Node, type RawBuilder, sql, validationError } from '#platform'
+import { type Context, matchesSearch, type Node, type RawBuilder, sql, validationError } from '#platform'
 import type { Found } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import type { SelectableEntry } from '#modules/directory/registers'
@@ -12,8 +12,8 @@ import { listBranchChoices, listCommitteeChoices } from './transferChoices.ts'
 
 const maxChoices = 100
 
-const matchesSearch = ({ id, q = '' }: ChoiceSearch, key: RawBuilder<unknown>, text: RawBuilder<unknown>) =>
-  id === undefined ? sql`position(${q.toLowerCase()} in lower(${text})) > 0` : sql`${key} = ${id}`
+const matchesChoice = ({ id, q = '' }: ChoiceSearch, key: RawBuilder<unknown>, text: RawBuilder<unknown>) =>
+  id === undefined ? matchesSearch({ names: [text] }, q) : sql`${key} = ${id}`
 
 /**
  * SQL: true if organisation `o` leads a village, community or township, or did until it was dissolved. It must be the highest one in that area, and not belong to a
@@ -62,7 +62,7 @@ const listCommunityChoices: ChoiceProvider = (ctx, search) => {
   return ctx.query(sql<SelectableEntry>`
     select o.id as "entryId", o.short_name as name, o.id as organisation_id, s.name as "organisationName"
     from organisations.organisation o join organisations.organisation s on s.id = o.parent_id
-    where ${leadsLocalArea} and o.area_code not like '%000' and ${matchesSearch(search, sql`o.id`, sql`o.name`)}
+    where ${leadsLocalArea} and o.area_code not like '%000' and ${matchesChoice(search, sql`o.id`, sql`o.name`)}
       and ${(search.q ?? search.id) === undefined ? sql`o.county = ${county}` : sql`true`}
     order by starts_with(${path}, o.path) desc, o.county = ${county} desc, o.area_code limit ${maxChoices}`)
 }
@@ -78,7 +78,7 @@ const listUnitChoices: ChoiceProvider = async (ctx, search) => {
         and not exists (select from organisations.organisation o where o.id = organisation_id and o.dissolved_on is not null)
       union all select id, false from agencies.agency
       where parent_id = ${agencyId(county)} and kind = 'DEPARTMENT' and closed_on is null and id <> ${agencyId(county, 'DISCIPLINE')}) u
-    where u.id <> ${search.from.id} and ${matchesSearch(search, sql`u.id`, placeName(sql`u.id`))} group by u.id order by agreed desc, name limit ${maxChoices}`)
+    where u.id <> ${search.from.id} and ${matchesChoice(search, sql`u.id`, placeName(sql`u.id`))} group by u.id order by agreed desc, name limit ${maxChoices}`)
   return rows.map(({ agreed, ...unit }) => ({
     ...unit,
     reason: agreed ? { zh: '共建单位', en: 'Partner unit' } : { zh: '部门', en: 'Department' },
@@ -105,7 +105,7 @@ const listResourceChoices: ChoiceProvider = async (ctx, search) => {
         when left(there.area_code, 9) = left(here.area_code, 9) then 1 else 2 end as distance
     from registers.entry e, ${areaCodeOf(from.id)} here, lateral ${areaCodeOf(sql`e.organisation_id`)} there
     where e.county = ${from.county} and e.register = 'resources' and e.latest and not e.gone and coalesce(e.until_on >= platform.today(), true)
-      and ${matchesSearch(search, sql`e.id`, sql`e.found_by || ${placeName(sql`e.organisation_id`)}`)}
+      and ${matchesChoice(search, sql`e.id`, sql`e.found_by || ${placeName(sql`e.organisation_id`)}`)}
     order by fits desc, free desc, distance, e.name limit ${maxChoices}`)
   return rows.map(({ fits, free, distance, ...resource }) => {
     const parts = [

@@ -4,12 +4,24 @@ import type { listCases, listMyCases } from '#contract/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency, permissionsOf } from '#contract/roles'
 import { nameDots } from '#modules/directory/members'
-import { type Context, findFewIds, isDay, isId, type Node, type RawBuilder, Scope, type Services, sql, invalidCursor } from '#platform'
+import {
+  contains,
+  type Context,
+  createMatcher,
+  findFewIds,
+  invalidCursor,
+  isDay,
+  isId,
+  type Node,
+  type RawBuilder,
+  Scope,
+  type Services,
+  sql,
+} from '#platform'
 import { type Answers, isScheduledState, isChosen, list, isOfOrganisation, type Side, getPendingActionLabel } from '#procedures'
 import { procedures, proceduresForRole } from '#procedures/definitions'
 import { normalizeFormerNumber } from '#procedures/services'
 import { addDays, dayOf } from '#rules'
-import { containsText } from '#search'
 import { decryptCaseKey } from './storage/answers.ts'
 import { findStepHooks } from './workflow/stepHooks.ts'
 import { measureConditions, isCounted, isCountedFor, isDepartment, isOfProcedure, caseKindSql, kindsOfSystem } from './measures.ts'
@@ -332,15 +344,17 @@ const maxCasesToDecrypt = 500
 const agencySearchDays = 366
 
 /**
- * Returns the ids of this office's cases whose listed answers contain the search text.
+ * Returns the ids of this office's cases whose listed answers or concerned persons match the search.
  * @param from cases before this date are skipped, because the page is already full without them
  */
 async function searchAnswers(ctx: Context, services: Keys, node: Node, searchText: string, from?: string): Promise<string[]> {
   const first = isAgency(node) ? addDays(dayOf(ctx.now), -agencySearchDays) : '-infinity'
-  const rows = await ctx.query(sql<Pick<CaseListRow, 'id' | 'county' | 'procedure' | 'version'>>`
-    select k.id, k.county, k.procedure, k.version from cases.turn t ${joinCase()}
+  const rows = await ctx.query(sql<Pick<CaseListRow, 'id' | 'county' | 'procedure' | 'version'> & { names: string[] }>`
+    select k.id, k.county, k.procedure, k.version, array(select c.name from cases.concerned c where c.county = k.county and c.case_id = k.id) as names
+    from cases.turn t ${joinCase()}
     where t.node_id = ${node.id} and t.first and t.since >= greatest(${from ?? null}::date, ${first}::date) order by t.since desc limit ${maxCasesToDecrypt}`)
-  return matchAnswers(ctx, services, rows, searchText)
+  const matches = createMatcher(searchText)
+  return [...rows.filter(({ names }) => matches({ names })).map(({ id }) => id), ...(await matchAnswers(ctx, services, rows, searchText))]
 }
 
 /** Lists the cases of an office and the levels below it, newest first. */
@@ -358,7 +372,8 @@ async function listCasesWithin(
   if (numbered !== undefined) return listNewestCases(ctx, sql`${isReadable} and ${numbered}`, page)
   const rows = await listNewestCases(ctx, isReadable, { ...page, limit: maxCasesToDecrypt }, openedOn)
   const ids = await matchAnswers(ctx, services, rows, searchText)
-  return rows.filter(({ id, name }) => ids.includes(id) || name.includes(searchText))
+  const matches = createMatcher(searchText)
+  return rows.filter(({ id, name }) => ids.includes(id) || matches({ names: [name] }))
 }
 
 async function matchAnswers(
@@ -367,8 +382,12 @@ async function matchAnswers(
   rows: Parameters<typeof loadListedAnswers>[2],
   searchText: string,
 ): Promise<string[]> {
-  const matches = (answer: unknown) => containsText(isChosen(answer) ? answer.name : typeof answer === 'string' ? answer : '', searchText)
-  return [...(await loadListedAnswers(ctx, services, rows))].flatMap(([id, answers]) => (Object.values(answers).some(matches) ? [id] : []))
+  const matches = createMatcher(searchText)
+  return [...(await loadListedAnswers(ctx, services, rows))].flatMap(([id, answers]) => {
+    const values = Object.values(answers)
+    const names = values.filter(isChosen).map(({ name }) => name)
+    return matches({ names, texts: values.filter((value) => typeof value === 'string') }) ? [id] : []
+  })
 }
 
 /** @param openedOn the expression of the index that gives the order */

@@ -8,7 +8,18 @@ import { holds, isAgency } from '#contract/roles'
 import type * as contract from '#contract/core/publicCases'
 import { activeNotices } from '#modules/core/exchange'
 import { searchOrganisations, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
-import { type Context, DomainError, isId, exemptFromQuota, pageBy, Scope, type Services, sql, validationError } from '#platform'
+import {
+  type Context,
+  createMatcher,
+  DomainError,
+  exemptFromQuota,
+  isId,
+  pageBy,
+  Scope,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import {
   type Answers,
   getCaseTitle,
@@ -207,7 +218,8 @@ async function listRelatedNodes(ctx: Context, q = ''): Promise<Choice[]> {
     ? searchAgencies(ctx, scope, q, 50)
     : searchOrganisations(ctx, scope, { q, limit: 50 }).then(({ items }) => items)
   const above = (await agenciesAbove(ctx, path)) ?? ancestorsOf(path, await superiorsOf(ctx, [path])).toReversed()
-  const found = [...(await below), ...above.filter(({ name }) => name.includes(q)).map((place) => ({ ...place, trail: '' }))]
+  const matches = createMatcher(q)
+  const found = [...(await below), ...above.filter(({ name }) => matches({ names: [name] })).map((place) => ({ ...place, trail: '' }))]
   // Search returns full names, but a choice stores the short name.
   const places = new Map(
     (
@@ -281,10 +293,11 @@ export async function listChoices(
       }),
     }
   }
+  const matches = createMatcher(q)
   if ('found' in among || 'answered' in among) {
     const detail = caseId === undefined ? undefined : await readCaseDetail(ctx, services, sql`k.id = ${caseId} and k.procedure = ${code}`)
     if ('answered' in among)
-      return { items: selectedChoices(among.answered, detail?.life.answers ?? {}).filter(({ name }) => name.includes(q ?? '')) }
+      return { items: selectedChoices(among.answered, detail?.life.answers ?? {}).filter(({ name }) => matches({ names: [name] })) }
     const from = await findSearchOrigin(ctx, detail?.organisationId ?? null)
     return { items: (await ctx.hooks.find(choicesHook, among.found)?.(ctx, { from, answers: detail?.life.answers, q }, services)) ?? [] }
   }
@@ -296,7 +309,7 @@ export async function listChoices(
     organisationId,
     organisationName,
   }))
-  return { items: found.filter(({ name, organisationName }) => `${name} ${organisationName}`.includes(q ?? '')) }
+  return { items: found.filter(({ name, organisationName }) => matches({ names: [name, organisationName] })) }
 }
 
 /** Finds the option with this id, if the caller may select it. */

@@ -3,9 +3,8 @@
  * committee.
  */
 import { isAgency } from '#contract/roles'
-import { normalizeTypedPinyin } from '#modules/directory/areas'
 import { findNode, searchOrganisations, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
-import { type Context, type Node, Scope, sql } from '#platform'
+import { type Context, matchesSearch, type Node, Scope, sql } from '#platform'
 import { isChosen, getMemberAnswers } from '#procedures'
 import type { ChoiceProvider } from './choiceProviders.ts'
 
@@ -81,7 +80,7 @@ export const listBranchChoices: ChoiceProvider = async (ctx, { from, answers = {
   const rows = await ctx.query(sql<{ entryId: string; name: string; organisationId: string; guest: boolean }>`
     select o.id as "entryId", o.short_name as name, o.id as organisation_id, ${isGuest} as guest from organisations.organisation o
     where ${new Scope(committee.path).covers(sql`o.path`)} and o.dissolved_on is null and o.kind in ('BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG') and o.id <> ${from?.id ?? null}::uuid
-      and ${id === undefined ? sql`position(${normalizeTypedPinyin(q).toLowerCase()} in o.name || ' ' || o.short_name || ' ' || o.pinyin || ' ' || o.initials) > 0` : sql`o.id = ${id}`}
+      and ${id === undefined ? matchesSearch({ names: [sql`o.name`, sql`o.short_name`] }, q) : sql`o.id = ${id}`}
     order by guest desc, o.pinyin limit ${maxChoices}`)
   const reason = { zh: '现参加该组织活动', en: 'currently attends here' }
   return rows.map(({ guest, ...branch }) => ({ ...branch, organisationName: '', ...(guest && { reason }) }))

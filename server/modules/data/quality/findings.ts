@@ -32,7 +32,8 @@ export async function listFindings(
     >`f.*, ${nameOf(sql`f.organisation_id`)} as organisation_name`,
     from: sql`quality.finding f`,
     where: sql`${isBelow(node)} and exists (select from organisations.organisation o where o.id = f.organisation_id)`,
-    filters: { state: sql`state`, rule: sql`rule`, q: (q) => sql`strpos(name, ${q}) > 0` },
+    filters: { state: sql`state`, rule: sql`rule` },
+    search: { names: [sql`name`] },
     order: [
       ['path', sql`path`],
       ['id', sql`id`],

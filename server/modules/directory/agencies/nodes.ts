@@ -1,7 +1,7 @@
 /** Agencies as hierarchy nodes, which can have posts just like organisations. A "place" here is an organisation or an agency. */
 import { isAgency } from '#contract/roles'
 import { findNodes, nameOf, superiorPaths } from '#modules/directory/organisations'
-import { type Context, opaqueArray, type Node, type RawBuilder, Scope, sql } from '#platform'
+import { type Context, matchesSearch, type Node, opaqueArray, type RawBuilder, Scope, sql } from '#platform'
 
 /** Loads party organisations and government agencies by ID. Unknown IDs are skipped. */
 export async function findPlaces(ctx: Context, ids: readonly string[]): Promise<Node[]> {
@@ -88,5 +88,5 @@ export const searchAgencies = (ctx: Context, scope: Scope, text: string, limit: 
   ctx.query(sql<{ id: string; name: string; trail: string }>`
     select g.id, g.name, (select string_agg(a.short_name, ' › ' order by a.code) from areas.area a, areas.area own
       where own.code = g.area_code and a.code = any(own.above)) as trail
-    from agencies.agency g where ${scope.covers(sql`g.path`)} and position(${text} in g.name) > 0 and g.closed_on is null
+    from agencies.agency g where ${scope.covers(sql`g.path`)} and ${matchesSearch({ names: [sql`g.name`] }, text)} and g.closed_on is null
     order by length(g.path), g.path limit ${limit}`)

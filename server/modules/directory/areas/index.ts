@@ -4,7 +4,8 @@ import { routes } from './routes.ts'
 import { putAreas, seedPart } from './seed.ts'
 import { tables } from './tables.ts'
 
-export { byName, distinctPlaceLabels, normalizeTypedPinyin, placeLabel, shortName, stemOf, toPinyin, personNameToPinyin } from './names.ts'
+export { normalizeTypedPinyin } from '#platform'
+export { byName, distinctPlaceLabels, placeLabel, shortName, stemOf, toPinyin, personNameToPinyin } from './names.ts'
 export { type Division, isGrouping, readDivisions } from './division.ts'
 export { buildAreaFilter } from './filter.ts'
 export { putAreas }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { distinctPlaceLabels, normalizeTypedPinyin, placeLabel, shortName, toPinyin } from './names.ts'
+import { normalizeTypedPinyin } from '#platform'
+import { distinctPlaceLabels, placeLabel, shortName, toPinyin } from './names.ts'
 
 test.each([
   ['金平苗族瑶族傣族自治县', '金平县'],
@@ -32,6 +33,7 @@ test.each([
   ['lyuliang', toPinyin('吕梁').pinyin],
   ['lünü', toPinyin('吕女').pinyin],
   ['chenyu', toPinyin('陈玉').pinyin],
+  ['ｘｉ’ａｎ', toPinyin('西安').pinyin],
   ['Müller', 'Müller'],
 ])('the typed text %s is searched as %s', (typed, searched) => {
   expect(normalizeTypedPinyin(typed)).toBe(searched)

@@ -46,9 +46,6 @@ export const toPinyin = (name: string): PinyinForms => convertToPinyin(name, 'of
 /** Like `toPinyin`, but uses the special readings of surnames: 曾志强 → zengzhiqiang, 单晓梅 → shanxiaomei. */
 export const personNameToPinyin = (name: string): PinyinForms => convertToPinyin(name, 'head')
 
-/** Writes a search text's ü as v, as stored pinyin does: lü, nü and the passport spelling lyu become lv, nv and lv. Other text stays. */
-export const normalizeTypedPinyin = (typed: string): string => typed.replaceAll(/([ln])ü/gi, '$1v').replace(/^(l)yu/i, '$1v')
-
 interface PinyinForms {
   pinyin: string
   initials: string

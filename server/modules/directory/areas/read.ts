@@ -1,9 +1,8 @@
 /** Area lookup and search. The table is small (16,495 rows for Yunnan), so a search scans it and ranks the matches. */
 import type { z } from 'zod'
 import type { Area } from '#contract/directory/areas'
-import { type Context, type RawBuilder, sql, versionOf } from '#platform'
+import { type Context, normalizeTypedPinyin, type RawBuilder, sql, toPinyinPattern, versionOf } from '#platform'
 import { areaKeySql } from './codes.ts'
-import { normalizeTypedPinyin } from './names.ts'
 
 export type AreaView = z.output<typeof Area>
 
@@ -60,7 +59,7 @@ const maxAttempts = 12
  */
 export async function searchAreas(ctx: Context, text: string, within: string | undefined, limit: number): Promise<AreaView[]> {
   const found: AreaView[] = []
-  const queue = [{ rest: normalizeTypedPinyin(text.replaceAll(/\s/g, '')), above: [] as string[] }]
+  const queue = [{ rest: normalizeTypedPinyin(text.replaceAll(/[\s\p{P}]/gu, '')), above: [] as string[] }]
   for (let attempts = 0; attempts < maxAttempts; attempts += 1) {
     const next = queue.shift()
     if (next === undefined) break
@@ -82,8 +81,9 @@ const findParentPrefixes = (ctx: Context, typed: string, above: readonly string[
     group by a.code, a.above order by array_length(a.above, 1) nulls first, a.code limit ${maxAttempts}`)
 
 async function searchByName(ctx: Context, typed: string, within: readonly string[], limit: number): Promise<AreaView[]> {
-  const letters = typed.toLowerCase().replaceAll("'", '')
+  const letters = typed.toLowerCase()
   if (letters === '') return []
+  const otherReading = toPinyinPattern(letters, { initials: false })
   const inside = sql`and (a.above || a.code) @> ${within}::text[]`
   return queryAreas(
     ctx,
@@ -98,7 +98,8 @@ async function searchByName(ctx: Context, typed: string, within: readonly string
         when position(${typed} in name) > 0 or position(${typed} in short_name) > 0 then 5
         when new_code = ${typed} or code in (select coalesce(successor_code, code) from areas.area
           where (retired_on is not null or former_names <> '{}') and not is_withdrawn
-            and position(${typed} in array_to_string(former_names || short_name, ' ')) > 0) then 6 end as rank
+            and position(${typed} in array_to_string(former_names || short_name, ' ')) > 0) then 6
+        when ${otherReading === undefined ? sql`false` : sql`short_name ~ ${`^${otherReading}`} or name ~ ${`^${otherReading}`}`} then 7 end as rank
       from areas.area a where a.retired_on is null ${inside}) a
     where a.rank is not null
     order by a.rank, array_length(a.above, 1) nulls first, length(a.initials), a.code limit ${limit}`,

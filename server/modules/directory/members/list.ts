@@ -1,22 +1,37 @@
 /** Lists the members of an organisation and its descendants, today or on a past day. */
 import type { QueryOf } from '#contract/operation'
 import type { listMembers } from '#contract/directory/members'
-import { normalizeTypedPinyin } from '#modules/directory/areas'
-import { type Context, isDay, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor, validationError } from '#platform'
+import {
+  type Context,
+  invalidCursor,
+  isDay,
+  isId,
+  type Node,
+  normalizeTypedPinyin,
+  pageBy,
+  type RawBuilder,
+  Scope,
+  sql,
+  toPinyinPattern,
+  validationError,
+} from '#platform'
 import { serializeMemberRow, rowColumns, type MemberListDbRow } from './rows.ts'
 import { educationLevelSql } from './subject.ts'
 import { isVoterSql } from './tallies.ts'
-import { countyPathLength } from '#modules/directory/organisations'
+import { countyPathLength, isBelowCounty } from '#modules/directory/organisations'
 
 type Query = QueryOf<typeof listMembers>
 
 /** Decodes a page cursor into the last row's sort key and ID. */
 function decodeCursor(cursor: string, sort: Query['sort']): [key: string, id: string] {
   const [key, id] = Buffer.from(cursor, 'base64url').toString().split('~')
-  const isKey = sort === 'name' ? key !== undefined && !key.includes('\0') : isDay(key)
+  const isKey = sort.endsWith('name') ? key !== undefined && !key.includes('\0') : isDay(key)
   if (key !== undefined && isKey && isId(id)) return [key, id]
   throw invalidCursor()
 }
+
+/** The key of a missing joining date in the index `member_joined`. */
+const unknownDay = '9999-12-31'
 
 /** SQL: the text is at least `from` and below `to`, in code point order. */
 const isInRange = (column: RawBuilder<unknown>, from: string, to: string) =>
@@ -66,6 +81,9 @@ const separatorPattern = new RegExp(`[${nameDots}\\s]`, 'g')
 /** Removes dots and spaces, as the column members.member.plain does. Users write 阿卜杜热合曼·买买提依明 with different dots or none. */
 export const normalizeMemberName = (typed: string): string => typed.replaceAll(separatorPattern, '')
 
+/** A name is often pasted with its quotation marks or a comma. A search of punctuation only stays. */
+const withoutEnclosingPunctuation = (typed: string): string => /[^\p{P}\s](.*[^\p{P}\s])?/u.exec(typed)?.[0] ?? typed
+
 /** Latin letters also match pinyin and initials. Chinese characters match only the name. */
 const isPinyinQuery = (typed: string): boolean => /^[a-z]/i.test(typed)
 
@@ -73,7 +91,7 @@ const isPinyinQuery = (typed: string): boolean => /^[a-z]/i.test(typed)
  * SQL: conditions that match the search text as a prefix of the name, pinyin or initials. They are mutually exclusive and each reads one
  * range of an index. Empty for an empty search.
  */
-function searchConditions(typed: string): RawBuilder<unknown>[] {
+function searchConditions(node: Node, typed: string): RawBuilder<unknown>[] {
   if (typed === '') return []
   const name = hasPrefix(sql`m.plain`, typed)
   if (!isPinyinQuery(typed)) return [name]
@@ -85,13 +103,26 @@ function searchConditions(typed: string): RawBuilder<unknown>[] {
     letters === first ? [] : [isInRange(sql`m.pinyin`, first, letters), isInRange(sql`m.pinyin`, endOf(letters), endOf(first))]
   // The added condition changes no result. It selects the nearly empty index member_latin_initials.
   const byInitials = /[iuv]/.test(letters) ? sql`${initials} and m.initials ~ '[iuv]'` : initials
-  return [byPinyin, ...otherPinyin.map((range) => sql`${range} and ${byInitials}`), sql`${name} and not ${byPinyin} and not ${initials}`]
+  // No index has a character's other readings, so they are tried only among the few members of a part of a county.
+  const pattern = isBelowCounty(node) ? toPinyinPattern(typed, { initials: false }) : undefined
+  const byName = pattern === undefined ? name : sql`(${name} or m.plain ~ ${`^${pattern}`})`
+  return [byPinyin, ...otherPinyin.map((range) => sql`${range} and ${byInitials}`), sql`${byName} and not ${byPinyin} and not ${initials}`]
 }
 
 /** SQL: the sort key. A search by Chinese characters sorts by the name itself, to match its index. */
 function sortKey(sort: Query['sort'], typed: string): RawBuilder<unknown> {
-  if (sort === 'joinedOn') return sql`coalesce(m.joined_on, '9999-12-31'::date)`
+  if (sort.endsWith('joinedOn')) return sql`coalesce(m.joined_on, ${sql.lit(unknownDay)}::date)`
   return typed === '' || isPinyinQuery(typed) ? sql`m.pinyin` : sql`m.plain`
+}
+
+/** SQL: the ranges of the sort key's index that follow the cursor. Backwards, the index has the unknown days first, so they are a range of their own. */
+function rangesAfter(sort: Query['sort'], key: RawBuilder<unknown>, cursor: string | undefined): RawBuilder<unknown>[] {
+  const [afterKey, afterId] = cursor === undefined ? [] : decodeCursor(cursor, sort)
+  const isAfter =
+    afterKey === undefined ? sql`true` : sql`(${key}, m.id) ${sql.raw(sort.startsWith('-') ? '<' : '>')} (${afterKey}, ${afterId}::uuid)`
+  if (sort !== '-joinedOn') return [isAfter]
+  const [isKnown, isUnknown] = [sql`${key} < ${unknownDay}`, sql`${key} = ${unknownDay}`]
+  return afterKey === unknownDay ? [sql`${isUnknown} and ${isAfter}`] : [sql`${isKnown} and ${isAfter}`, isUnknown]
 }
 
 /** SQL: the conditions on sex, ethnicity, education and dates. @throws DomainError INVALID if combined with `asOf` */
@@ -139,9 +170,9 @@ const isVoidedRecord = sql`(m.stage = 'FORMER' and exists (
 export async function queryMembers(ctx: Context, node: Node, query: Query) {
   const scope = new Scope(node.path)
   const { asOf, stage, membership, mobility, sort, limit } = query
-  const typed = normalizeTypedPinyin(normalizeMemberName(query.q).replaceAll(/[Ａ-Ｚａ-ｚ]/g, (letter) => letter.normalize('NFKC')))
-  const [afterKey, afterId] = query.cursor === undefined ? [] : decodeCursor(query.cursor, sort)
+  const typed = normalizeTypedPinyin(normalizeMemberName(withoutEnclosingPunctuation(query.q)))
   const key = sortKey(sort, typed)
+  const ranges = rangesAfter(sort, key, query.cursor)
   const filters = [
     ...(stage === undefined ? [] : [sql`m.stage = any(${stage === 'MEMBER' ? ['FULL', 'PROBATIONARY'] : [stage]}::text[])`]),
     ...(membership === undefined ? [] : [sql`m.membership = ${membership}`]),
@@ -157,17 +188,19 @@ export async function queryMembers(ctx: Context, node: Node, query: Query) {
     avoidsBitmaps ? ctx.query(sql`set local enable_bitmapscan = ${sql.raw(value)}`) : undefined
   const disabled = allowBitmaps('off')
   const from = memberRelation(node, asOf)
-  const found = searchConditions(typed)
+  const found = searchConditions(node, typed)
   const mayListVoided = asOf === undefined && (stage === undefined || stage === 'FORMER')
   const conditions = mayListVoided ? [...filters, sql`not ${isVoidedRecord}`] : filters
   const wheres = (found.length === 0 ? [sql`true`] : found).map((match) => sql.join([match, ...conditions], sql` and `))
-  const after = afterKey === undefined ? sql`` : sql`and (${key}, m.id) > (${afterKey}, ${afterId}::uuid)`
+  const direction = sort.startsWith('-') ? sql`desc` : sql`asc`
   const firsts = unionAll(
-    wheres,
-    (where) => sql`select ${rowColumns}, ${key} as key from ${from} where ${where} ${after} order by ${key}, m.id limit ${limit + 1}`,
+    wheres.flatMap((where) => ranges.map((range) => sql`${where} and ${range}`)),
+    (where) =>
+      sql`select ${rowColumns}, ${key} as key from ${from} where ${where} order by ${key} ${direction}, m.id ${direction} limit ${limit + 1}`,
   )
+  const order = sql`${sort === '-joinedOn' ? sql`key = ${unknownDay},` : sql``} key ${direction}, id ${direction}`
   const isUnfiltered = found.length === 0 && filters.length === 0 && asOf === undefined
-  const first = ctx.query(sql<MemberListDbRow & { key: string }>`select * from (${firsts}) m order by key, id limit ${limit + 1}`)
+  const first = ctx.query(sql<MemberListDbRow & { key: string }>`select * from (${firsts}) m order by ${order} limit ${limit + 1}`)
   const counted = isUnfiltered ? undefined : countMatches(ctx, from, wheres, found.length === 0 ? countLimits.filtered : countLimits.byName)
   ctx.keepPlans()
   const [rows, totals] = await Promise.all([first, counted ?? sumTallies(ctx, scope), disabled, allowBitmaps('on')])

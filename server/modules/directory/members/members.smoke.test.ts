@@ -254,11 +254,11 @@ describe('registering', () => {
 })
 
 describe('searching', () => {
-  test('matches a prefix of the name, pinyin or initials; paging returns each member once in both sort orders', async () => {
+  test('matches a prefix of the name, pinyin or initials; paging returns each member once in every order', async () => {
     const branch = testApp.node('乙村党支部')
     const ids = await testApp.addMembers(branch, 25)
     const reader = await testApp.signIn('RECORDER', branch)
-    for (const sort of ['name', 'joinedOn'] as const) {
+    for (const sort of ['name', '-name', 'joinedOn', '-joinedOn'] as const) {
       const seen: string[] = []
       let cursor: string | undefined
       do {
@@ -277,6 +277,25 @@ describe('searching', () => {
       const refused = await reader.refusal(listMembers, { params: { organisationId: branch.id }, query: { cursor } })
       expect(refused).toMatchObject({ status: 400, fields: [{ path: 'query.cursor' }] })
     }
+  })
+
+  test('a name is found by another reading, and members without a joining date come last in both directions', async () => {
+    const activist = { stage: 'ACTIVIST', membership: 'NONE', joinedOn: null, fullMemberOn: null } as const
+    for (const more of [
+      { name: '尉乐甲', ...activist },
+      { name: '尉乐丙' },
+      { name: '尉乐丁', joinedOn: '2011-07-01' },
+      { name: '尉乐乙', ...activist },
+    ])
+      await register(memberInput(more))
+    const read = async (query: object): Promise<(string | null)[][]> => {
+      const params = { organisationId: testApp.node('甲村党支部').id }
+      const { items, next } = await secretary.call(listMembers, { params, query: { q: 'yuyue', limit: 1, ...query } })
+      return [...items.map(({ name, joinedOn }) => [name, joinedOn]), ...(next === null ? [] : await read({ ...query, cursor: next }))]
+    }
+    expect((await read({ sort: '-name' })).map(([name]) => name)).toEqual(['尉乐乙', '尉乐甲', '尉乐丁', '尉乐丙'])
+    expect((await read({ sort: 'joinedOn' })).map(([, day]) => day)).toEqual(['2011-07-01', '2012-07-01', null, null])
+    expect((await read({ sort: '-joinedOn' })).map(([, day]) => day)).toEqual(['2012-07-01', '2011-07-01', null, null])
   })
 
   test('matches of the initials and of the pinyin are each listed once, in pinyin order', async () => {

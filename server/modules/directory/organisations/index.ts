@@ -37,7 +37,17 @@ export { listDemoParts } from './demo/parts.ts'
 export { demoCounty, demoId } from './demo/data.ts'
 export { type Kind, findParentKindProblem } from './kinds.ts'
 export { type BranchAdmissionBodies, loadAdmissionBodies, readAdmissionAuthority, storeAdmissionAuthority } from './admissionAuthority.ts'
-export { findNode, findNodes, listNodes, nameOf, namesOf, superiorsOf, formatBreadcrumbBetween, ancestorsOf } from './nodes.ts'
+export {
+  findNode,
+  findNodes,
+  isBelowCounty,
+  listNodes,
+  nameOf,
+  namesOf,
+  superiorsOf,
+  formatBreadcrumbBetween,
+  ancestorsOf,
+} from './nodes.ts'
 export {
   branchesOf,
   directlyBelow,

@@ -65,3 +65,7 @@ export function listNodes(ctx: Context, path: string, ofKinds: readonly Kind[]):
     from organisations.organisation o
     where ${isWithin(sql`path`, path)} and kind = any(${ofKinds}::text[]) and dissolved_on is null order by path`)
 }
+
+/** True for a part of a county, such as a township or a branch. */
+export const isBelowCounty = ({ kind, county, parentId }: Node): boolean =>
+  parentId !== null && kind !== 'LOCAL_COMMITTEE' && !county.endsWith('00')

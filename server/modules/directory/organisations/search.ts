@@ -5,8 +5,20 @@
  */
 import type { QueryOf } from '#contract/operation'
 import type { searchOrganisations } from '#contract/directory/organisations'
-import { toPinyin, normalizeTypedPinyin } from '#modules/directory/areas'
-import { contains, type Context, DomainError, pageBy, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
+import { toPinyin } from '#modules/directory/areas'
+import {
+  type Context,
+  DomainError,
+  invalidCursor,
+  matchesIndexed,
+  matchesSearch,
+  normalizeTypedPinyin,
+  pageBy,
+  type RawBuilder,
+  Scope,
+  sql,
+  toPinyinPattern,
+} from '#platform'
 import { branchKinds } from '#rules/branches'
 import { findNode, superiorsOf, ancestorsOf } from './nodes.ts'
 import { type OrganisationRow, rowColumns } from './rows.ts'
@@ -80,7 +92,7 @@ export async function search(ctx: Context, within: Scope, query: Query) {
         await listMatches(
           ctx,
           sql`${inside} and not ${exact} and not ${sound ?? sql`false`} and ${after('rest')}`,
-          typed,
+          { typed, words: query.q },
           wanted - found.length,
         ),
       )
@@ -113,16 +125,32 @@ const queryByFilterIndex = (ctx: Context, where: RawBuilder<unknown>, limit: num
   ctx.query(sql<SearchRow>`
     select ${rowColumns}, o.path from (select * from organisations.organisation o where ${where} offset 0) o order by o.path limit ${limit}`)
 
-/** Matches any text as a substring of a name. Latin letters also match a prefix of the pinyin or initials. */
-async function listMatches(ctx: Context, where: RawBuilder<unknown>, typed: string, limit: number): Promise<SearchRow[]> {
-  const text = typed.toLowerCase()
-  const end = `${text}{`
-  const named = contains(sql`(o.name_full || ' ' || o.name || ' ' || o.short_name)`, text)
-  const matches = /^[a-z0-9]+$/.test(text)
-    ? sql`((o.pinyin >= ${text} and o.pinyin < ${end}) or (o.initials >= ${text} and o.initials < ${end}) or ${named})`
-    : named
+/**
+ * Matches the words in a name. Latin letters also match a prefix of the pinyin or initials. The first `scanLimit` rows are read without an
+ * index, and so are also found by other readings and without their punctuation.
+ * @param text `typed` is the search without spaces
+ */
+async function listMatches(
+  ctx: Context,
+  where: RawBuilder<unknown>,
+  text: { typed: string; words: string },
+  limit: number,
+): Promise<SearchRow[]> {
+  const letters = text.typed.toLowerCase()
+  const end = `${letters}{`
+  const names = sql`(o.name_full || ' ' || o.name || ' ' || o.short_name)`
+  const bySpelling = /^[a-z0-9]+$/.test(letters)
+    ? sql`(o.pinyin >= ${letters} and o.pinyin < ${end}) or (o.initials >= ${letters} and o.initials < ${end})`
+    : sql`false`
+  const pattern = toPinyinPattern(letters, { initials: false })
   const near = await ctx.query(sql<SearchRow>`
     select ${rowColumns}, o.path from (select * from organisations.organisation o where ${where} order by o.path limit ${scanLimit}) o
-    where ${matches} order by o.path limit ${limit}`)
-  return near.length === limit ? near : queryByFilterIndex(ctx, sql`${where} and ${matches}`, limit)
+    where ${bySpelling} or ${matchesSearch({ texts: [names] }, text.words)} or ${pattern === undefined ? sql`false` : sql`${names} ~ ${pattern}`}
+    order by o.path limit ${limit}`)
+  if (near.length === limit) return near
+  const isIndexed = sql`(${bySpelling} or ${matchesIndexed(names, text.words.trim())})`
+  return [
+    ...near,
+    ...(await queryByFilterIndex(ctx, sql`${where} and o.path > ${near.at(-1)?.path ?? ''} and ${isIndexed}`, limit - near.length)),
+  ]
 }

@@ -21,6 +21,7 @@ export {
   listScopedEntries as listRegister,
   listSelectableEntries,
   type SelectableEntry,
+  matchesEntry,
 } from './read.ts'
 export { resolveRegisterForWrite as registerToKeep, resolveRegisterForRead as registerToRead } from './routes.ts'
 export { putRows as putRegisterRows, type RegisterRow, undoRows as undoRegisterRows } from './sheetImport.ts'

@@ -3,8 +3,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/directory/registers'
 import { findChoiceProblem, parseChoices } from '#contract/core/choiceFilter'
 import { placeName } from '#modules/directory/agencies'
-import { normalizeTypedPinyin } from '#modules/directory/areas'
-import { type Context, DomainError, listPage, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
+import { type Context, DomainError, listPage, matchesSearch, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
 import { findRegister } from '#procedures/definitions'
 
 export type Entry = ReturnsOf<typeof contract.putEntry>
@@ -25,21 +24,21 @@ export const listPublicEntries = (ctx: Context, register: string, { of, ...query
 export const getPublicEntry = (ctx: Context, register: string, id: string): Promise<Entry> =>
   ctx.get(sql<Entry>`select ${columns} from registers.entry e where e.id = ${id} and ${isActiveIn(register)}`)
 
+/** SQL: entry `e` matches the search, by its answers, its name or its organisation's name. */
+export const matchesEntry = (q: string | undefined): RawBuilder<boolean> =>
+  matchesSearch({ names: [sql`e.name`, placeName(sql`e.organisation_id`)], texts: [sql`e.found_by`] }, q)
+
 async function queryEntries(ctx: Context, condition: RawBuilder<unknown>, register: string, query: QueryOf<typeof contract.listEntries>) {
   const { q, ended, choices: filter } = query
   const choices = parseChoices(filter)
   const problem = findChoiceProblem(choices, findRegister(register)?.fields ?? {})
   if (problem !== undefined) throw validationError('INVALID', 'query.choices', problem.zh, problem.en)
-  const terms = normalizeTypedPinyin(q ?? '')
-    .toLowerCase()
-    .split(/[\s，、]+/)
-    .filter(Boolean)
   const where = sql.join(
     [
       sql`e.register = ${register} and e.latest and not e.gone and ${condition}`,
       ...(ended === undefined ? [sql`(e.until_on is null or e.until_on >= platform.today())`] : []),
       ...choices.map(([key, option]) => sql`e.answers -> ${key}::text @> to_jsonb(${option}::text)`),
-      ...terms.map((word) => sql`(position(${word} in e.found_by) > 0 or position(${word} in ${placeName(sql`e.organisation_id`)}) > 0)`),
+      matchesEntry(q),
     ],
     sql` and `,
   )
@@ -124,7 +123,7 @@ export const listSelectableEntries = (
         select ${selectableColumns} from registers.entry e where ${isActiveIn(register)}
           and ${counties === undefined ? sql`true` : sql`e.county = any(${counties}::text[])`}
           and ${nameCondition(naming)} and ${of === undefined ? sql`true` : sql`e.organisation_id = ${of}`}
-          and ${q === undefined ? sql`true` : sql`(position(${normalizeTypedPinyin(q).toLowerCase()} in e.found_by) > 0 or position(${q} in ${placeName(sql`e.organisation_id`)}) > 0)`}
+          and ${matchesEntry(q)}
         order by starts_with(e.path, ${(register === 'stations' ? near?.replace(/[^/]+\/$/, '') : undefined) ?? ''}) desc, starts_with(${near ?? ''}, e.path) desc,
           length(e.path) desc, e.path, e.name limit ${maxSelectable}`)
     : Promise.resolve([])

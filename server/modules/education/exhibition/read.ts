@@ -8,11 +8,11 @@ import { describeDownloads, getPlayableAsset } from '#modules/media/library'
 import { openReducibleFile } from '#modules/media/news'
 import { countsOf } from '#modules/portal/overview'
 import {
-  containsNormalized,
   type Context,
   DomainError,
   type FileOnDisk,
   listPage,
+  matchesSearch,
   newestFirst,
   type Node,
   type RawBuilder,
@@ -84,8 +84,8 @@ async function listWhere(
 }
 
 export function listOpenHalls(ctx: Context, { q = '', ...paging }: QueryOf<typeof contract.listOpenHalls>): Promise<HallPage> {
-  const searched = sql`concat_ws(' ', h.published ->> 'title', h.published ->> 'summary', o.short_name)`
-  return listWhere(ctx, sql`h.published is not null and ${containsNormalized(searched, q)}`, paging, false)
+  const searched = { names: [sql`o.short_name`], texts: [sql`h.published ->> 'title'`, sql`h.published ->> 'summary'`] }
+  return listWhere(ctx, sql`h.published is not null and ${matchesSearch(searched, q)}`, paging, false)
 }
 
 export function listHalls(ctx: Context, { path }: Node, query: QueryOf<typeof contract.listHalls>): Promise<HallPage> {

@@ -126,7 +126,7 @@ export const listBatches = (
       select count(position_id)::int as appointments, (count(*) - count(position_id))::int as removals
       from appointments.batch_item where county = b.county and batch_id = b.id) i`,
     where: sql`b.node_id = ${office.id}`,
-    search: [sql`b.title`],
+    search: { texts: [sql`b.title`] },
     order: newestFirst(sql`b.created_at`, sql`b.id`),
     sorts: { title: ['text', sql`b.title`], byName: ['text', sql`b.by_name`], createdAt: ['moment', sql`b.created_at`] },
   })

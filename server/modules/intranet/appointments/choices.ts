@@ -3,7 +3,7 @@ import { findPlaces } from '#modules/directory/agencies'
 import { listCadreFacts, listCadreFiles } from '#modules/intranet/cadres'
 import type { ChoiceProvider, CaseDetail } from '#modules/core/cases'
 import { holds } from '#contract/roles'
-import { type Context, DomainError, type Node } from '#platform'
+import { type Context, createMatcher, DomainError, type Node } from '#platform'
 import { type Answers, isChosen } from '#procedures'
 import { dayOf } from '#rules'
 import { isActiveOn, listOwnAndKinFileIds, loadSeats, textOf } from './staffing.ts'
@@ -24,7 +24,10 @@ export const personnelChoiceProvider =
   async (ctx, { from, q = '', id }) => {
     const { post } = ctx.caller
     if (post === null || post.node.id !== from?.id || !holds(post.role, 'keep:personnel', true)) return []
-    const found = (await listAll(ctx, from)).filter((one) => (id === undefined ? `${one.name} ${one.beside}`.includes(q) : one.id === id))
+    const matches = createMatcher(q)
+    const found = (await listAll(ctx, from)).filter((one) =>
+      id === undefined ? matches({ names: [one.name, one.beside] }) : one.id === id,
+    )
     return found
       .slice(0, maxChoices)
       .map((one) => ({ entryId: one.id, name: one.name, organisationId: from.id, organisationName: one.beside }))

@@ -8,7 +8,7 @@ import type * as contract from '#contract/intranet/cadres'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { factKinds, opens, type Part, partOf, parts, type Purpose, purposes } from '#contract/intranet/personnel'
 import { maskNumber } from '#modules/administration/imports'
-import { type Context, insert, listPage, newestFirst, type Node, type Services, sql } from '#platform'
+import { type Context, insert, listPage, matchesSearch, newestFirst, type Node, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { officeColumns, type Fact, factColumns, findIdentityNumber, getFile, isOwnFile } from './file.ts'
 import { listFileWarnings } from './warnings.ts'
@@ -122,7 +122,7 @@ export const listFileAccessLog = (
     where: sql`l.node_id = ${office.id} and not ${isOwnFile(ctx)}`,
     filters: {
       exports: () => sql`l.paper is not null`,
-      q: (q) => sql`l.mark = upper(${q}) or strpos(l.by_name, ${q}) > 0 or strpos(f.name, ${q}) > 0`,
+      q: (q) => sql`l.mark = upper(${q}) or ${matchesSearch({ names: [sql`l.by_name`, sql`f.name`] }, q)}`,
     },
     order: newestFirst(sql`l.at`, sql`l.id`),
   })

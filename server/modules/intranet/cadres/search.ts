@@ -3,13 +3,13 @@ import { hash } from 'node:crypto'
 import * as contract from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { levels, opens } from '#contract/intranet/personnel'
-import { normalizeTypedPinyin } from '#modules/directory/areas'
 import { getFromRoster } from '#modules/directory/members'
 import {
   advisoryLock,
   type Call,
   type Context,
   listPage,
+  matchesSearch,
   type RunInTransaction,
   type Services,
   sql,
@@ -40,8 +40,7 @@ const gradeLabels = Object.fromEntries(Object.entries(grades).map(([grade, { zh 
  */
 export async function listCadres(ctx: Context, { node, query }: Call<typeof contract.listCadres>): Promise<CadreList> {
   const { q, purpose } = query
-  const searchText = q.trim().toLowerCase()
-  const searchesSchools = searchText !== '' && opens[purpose].parts.includes('EDUCATION')
+  const searchesSchools = q.trim() !== '' && opens[purpose].parts.includes('EDUCATION')
   await refreshSummaries(ctx, node)
   const page = await listPage(ctx, query, {
     columns: sql<CadreList['items'][number]>`f.id, f.name, f.sex, f.member_id, f.version, o.holds, o.level`,
@@ -54,8 +53,8 @@ export async function listCadres(ctx: Context, { node, query }: Call<typeof cont
       from cadres.fact where county = f.county and cadre_id = f.id and kind in ('OFFICE', 'GRADE')
         and platform.today() between from_day and coalesce(until_day, 'infinity')) o`,
     where: sql`f.node_id = ${node.id} and not ${isOwnOrKinFile(ctx)}
-      and (strpos(lower(f.name || array_to_string(o.holds, ' ')), ${searchText}) > 0 or strpos(f.spelt, ${normalizeTypedPinyin(searchText.replaceAll(' ', ''))}) > 0
-        ${searchesSchools ? sql`or f.id in (select cadre_id from cadres.fact where node_id = ${node.id} and kind = 'EDUCATION' and strpos(lower(concat(answers ->> 'school', ' ', answers ->> 'degreeSchool')), ${searchText}) > 0)` : sql``})`,
+      and (${matchesSearch({ names: [sql`f.name`], texts: [sql`array_to_string(o.holds, ' ')`] }, q)}
+        ${searchesSchools ? sql`or f.id in (select cadre_id from cadres.fact where node_id = ${node.id} and kind = 'EDUCATION' and ${matchesSearch({ texts: [sql`answers ->> 'school'`, sql`answers ->> 'degreeSchool'`] }, q)})` : sql``})`,
     filters: { unitId: (id) => sql`${id}::uuid = any(s.unit_ids)`, level: sql`o.level` },
     order: [
       ['text', sql`f.spelt`],

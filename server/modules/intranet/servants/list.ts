@@ -1,5 +1,4 @@
 /** The list of civil servants (always sorted by name), the office's tasks, and the choice providers for people and units. */
-import { normalizeTypedPinyin } from '#modules/directory/areas'
 import {
   logCadreListAccess,
   isOwnOrKinFile,
@@ -13,7 +12,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { quarters } from '#contract/intranet/personnel'
 import { holds } from '#contract/roles'
 import type { listServants } from '#contract/intranet/servants'
-import { type Context, type Node, type LocalizedText, sql, type Task, type TaskSource } from '#platform'
+import { type Context, createMatcher, type LocalizedText, matchesSearch, type Node, sql, type Task, type TaskSource } from '#platform'
 import { addMonths, annualDeadline, dayOf, endOfMonth } from '#rules'
 import { grades, checkGradeVacancy } from '#rules/grades'
 import {
@@ -202,13 +201,14 @@ const toChoices = (office: Node, rows: readonly { id: string; name: string }[]) 
 
 export const personChoices: ChoiceProvider = async (ctx, { id, q = '' }) => {
   const office = findCallerOffice(ctx)
-  const condition = id === undefined ? sql`strpos(name || ' ' || spelt, lower(${normalizeTypedPinyin(q)})) > 0` : sql`id::text = ${id}`
+  const condition = id === undefined ? matchesSearch({ names: [sql`name`] }, q) : sql`id::text = ${id}`
   return office ? toChoices(office, (await listAccessibleFiles(ctx, office, condition)).slice(0, 50)) : []
 }
 
 export const unitChoices: ChoiceProvider = async (ctx, { id, q = '' }) => {
   const office = findCallerOffice(ctx)
   const { units = [] } = office ? await listUnitsAndPositions(ctx, office) : {}
-  const found = units.filter((unit) => (id === undefined ? unit.name.includes(q) : unit.id === id))
+  const matches = createMatcher(q)
+  const found = units.filter((unit) => (id === undefined ? matches({ names: [unit.name] }) : unit.id === id))
   return office ? toChoices(office, found) : []
 }

@@ -47,7 +47,7 @@ export async function listAssets(
     from: sql`library.asset a`,
     where: sql`a.organisation_id = ${node.id}`,
     filters: { kind: sql`a.kind`, state: sql`a.state` },
-    search: [sql`a.title`, sql`a.file_name`],
+    search: { texts: [sql`a.title`, sql`a.file_name`] },
     order: newestFirst(sql`a.created_at`, sql`a.id`),
   })
   return { items: items.map((row) => serialize(row, viewer)), next, hasFfmpeg: hasFfmpeg() }

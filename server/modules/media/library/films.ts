@@ -4,10 +4,10 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { type CaseDetail, type ChoiceProvider, readCaseDetail, type StepHooks } from '#modules/core/cases'
 import { placeName } from '#modules/directory/agencies'
 import {
-  containsNormalized,
   type Context,
   type Job,
   listPage,
+  matchesSearch,
   newestFirst,
   put,
   type RawBuilder,
@@ -89,7 +89,7 @@ export const assetChoices: ChoiceProvider = async (ctx, { from, q, id }) => {
   return ctx.query(sql<{ entryId: string; name: string; organisationId: string; organisationName: string }>`
     select id as entry_id, title as name, organisation_id, ${from.name}::text as organisation_name from library.asset
     where organisation_id = ${from.id} and state = 'READY' and ${id === undefined ? sql`true` : sql`id = ${id}`}
-      and ${q === undefined ? sql`true` : containsNormalized(sql`title`, q)}
+      and ${matchesSearch({ texts: [sql`title`] }, q)}
     order by created_at desc limit 50`)
 }
 
@@ -104,8 +104,7 @@ const isAround = (county: string | undefined): RawBuilder<unknown> =>
   county === undefined
     ? sql`true`
     : sql`(f.audience_path <> '' or f.county in (${county}, ${`${county.slice(0, 4)}00`}, ${`${county.slice(0, 2)}0000`}))`
-const matches = (q: string | undefined): RawBuilder<unknown> =>
-  q === undefined ? sql`true` : containsNormalized(sql`f.title || ' ' || f.synopsis`, q)
+const matches = (q: string | undefined): RawBuilder<unknown> => matchesSearch({ texts: [sql`f.title`, sql`f.synopsis`] }, q)
 
 const films = sql`library.film f left join library.asset a on a.id = f.asset_id`
 

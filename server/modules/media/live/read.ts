@@ -39,7 +39,7 @@ export function listViews(ctx: Context, query: QueryOf<typeof listBroadcasts>, d
     from: broadcastsWithOrganisation,
     where: sql`(${isInsider(ctx)} or (b.audience = 'PUBLIC' and ${isLocal})) and (b.state not in ('CANCELLED', 'CUT_OFF') or ${isManager(ctx)})`,
     filters: { state: sql`b.state` },
-    search: [sql`b.title`, sql`b.speaker`],
+    search: { names: [sql`b.speaker`], texts: [sql`b.title`] },
     order: newestFirst(sql`b.starts_at`, sql`b.id`),
     sorts: { title: ['text', sql`b.title`], startsAt: ['moment', sql`b.starts_at`], speaker: ['text', sql`b.speaker`] },
   })

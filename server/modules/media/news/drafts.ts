@@ -79,7 +79,7 @@ export async function listDrafts(
     from: sql`news.article a`,
     where: sql`a.organisation_id = ${node.id}`,
     filters: { status: (status) => sql`a.state = any(${statesByStatus[status]}::text[])`, channelId: sql`a.content ->> 'channelId'` },
-    search: [sql`a.content ->> 'title'`],
+    search: { texts: [sql`a.content ->> 'title'`] },
     order: newestFirst(sql`a.updated_at`, sql`a.id`),
     sorts: {
       title: ['text', sql`a.content ->> 'title'`],

@@ -1,4 +1,5 @@
 /** The reader's feed and search. */
+import { splitSearch } from '#search/text'
 import { disclosureCategories, type listFeed as operation } from '#contract/media/news'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { containsNormalized, type Context, listPage, newestFirst, type Post, type RawBuilder, sql, toPairQuery } from '#platform'
@@ -65,7 +66,7 @@ export async function listNewest(
   exceptIds: readonly string[] = [],
 ): Promise<Feed> {
   const { channelId, q } = query
-  const words = [...new Set(q?.split(/\s+/))]
+  const words = [...new Set(splitSearch(q ?? ''))]
   // A rare word needs the search index, and a common one the order of publication, so no plan suits all.
   if (q !== undefined) await ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
   const { items, next } = await listPage(ctx, query, {

@@ -28,7 +28,7 @@ export async function listPlacements(
     columns: sql<Row>`${itemColumns({ channelId: sql`p.channel_id` })}, n.organisation_id = p.organisation_id as is_own, p.is_pinned, p.is_lead`,
     from: sql`news.placement p join news.publication n on n.id = p.item_id`,
   }
-  const isMatch = sql`p.organisation_id = ${node.id} and n.kind = 'article' and ${matchesSearch([sql`n.title`], query.q)}
+  const isMatch = sql`p.organisation_id = ${node.id} and n.kind = 'article' and ${matchesSearch({ texts: [sql`n.title`] }, query.q)}
     and ${query.channelId === undefined ? sql`true` : sql`p.channel_id = ${query.channelId}`}`
   const featured =
     query.cursor === undefined

@@ -40,7 +40,7 @@ export async function listSubmissions(
     from: submissions,
     where: sql`${query.direction === 'sent' ? sql`s.organisation_id` : sql`s.superior_id`} = ${node.id}`,
     filters: { state: sql`s.state` },
-    search: [sql`n.title`],
+    search: { texts: [sql`n.title`] },
     order: newestFirst(sql`s.submitted_at`, sql`s.id`),
     sorts: { title: ['text', sql`n.title`], submittedAt: ['moment', sql`s.submitted_at`] },
   })

@@ -29,7 +29,9 @@ export async function listTotals(ctx: Context, node: Node, query: QueryOf<typeof
     })
   // The array makes PostgreSQL compare each title once, not once per play.
   const hasTitle =
-    q === undefined ? sql`true` : sql`p.film_id = any(array(select id from terminals.film where ${matchesSearch([sql`title`], q)}))`
+    q === undefined
+      ? sql`true`
+      : sql`p.film_id = any(array(select id from terminals.film where ${matchesSearch({ texts: [sql`title`] }, q)}))`
   return listPage(ctx, query, {
     columns: sql`f.id, f.title as name, null as organisation_name, total.plays, total.minutes`,
     from: sql`terminals.film f join (

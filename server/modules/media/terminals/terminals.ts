@@ -5,6 +5,7 @@ import {
   assertUnchanged,
   type Context,
   listPage,
+  matchesSearch,
   type Node,
   type RawBuilder,
   type RowSource,
@@ -36,8 +37,7 @@ export const isPairedWithin = (node: Pick<Node, 'path'>): RawBuilder<boolean> =>
   sql<boolean>`${new Scope(node.path).covers(sql`t.path`)} and t.unpaired_at is null`
 
 /** SQL: the name of terminal `t` or of its organisation `o` contains the text. */
-export const matchesTerminal = (q: string | undefined): RawBuilder<boolean> =>
-  q === undefined ? sql<boolean>`true` : sql<boolean>`position(lower(${q}) in lower(o.short_name || ' ' || t.name)) > 0`
+export const matchesTerminal = (q: string | undefined): RawBuilder<boolean> => matchesSearch({ names: [sql`o.short_name`, sql`t.name`] }, q)
 
 /** The order of a list of terminals `t`: that of the tree. */
 export const inTreeOrder = {

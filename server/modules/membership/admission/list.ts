@@ -35,11 +35,8 @@ export async function listAdmissionsAt(
   const { items, next } = await listPage(ctx, query, {
     ...admissionRows,
     where: sql`${isWithin(node)} and ${isEnded ? sql`closed_on is not null` : sql`closed_on is null`}`,
-    filters: {
-      state: sql`w.state`,
-      q: (q) => sql`position(${q} in ${nameOf(sql`w.organisation_id`)}) > 0
-        or exists (select from members.member m where m.id = w.member_id and position(${q} in m.name) > 0)`,
-    },
+    filters: { state: sql`w.state` },
+    search: { names: [nameOf(sql`w.organisation_id`), sql`(select m.name from members.member m where m.id = w.member_id)`] },
     order: isEnded ? sql`closed_on desc, id` : sql`${due}, id`,
   })
   // Only the branch itself starts an admission. A superior who started it could not approve it later.

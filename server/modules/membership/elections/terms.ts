@@ -1,9 +1,8 @@
 /** The terms of office in a subtree, each with its open election. A term needs an election while it has the duty ORG-TERM-REMIND. */
 import { electingKinds, type listTerms, termViews } from '#contract/membership/elections'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
-import { normalizeTypedPinyin } from '#modules/directory/areas'
 import { formatBreadcrumbBetween, superiorsOf } from '#modules/directory/organisations'
-import { contains, type Context, listPage, type Node, type RawBuilder, Scope, sql } from '#platform'
+import { type Context, listPage, matchesSearch, type Node, type RawBuilder, Scope, sql } from '#platform'
 import { procedures } from '#procedures/definitions'
 import { dayOf } from '#rules'
 
@@ -44,7 +43,7 @@ function selectTerms(node: Node, { q, kind, endsBy }: Query, today: string): Raw
     left join duties.duty d on d.county = o.county and d.organisation_id = o.id and d.rule_id = 'ORG-TERM-REMIND' and d.period = '-'
     left join cases.case k on k.received_by = o.id and k.closed_on is null and k.procedure = 'election'
     where ${scope.covers(sql`o.path`)} and o.dissolved_on is null and o.kind = any(${kind === undefined ? electingKinds : [kind]}::text[])
-      and ${q === '' ? sql`true` : contains(sql`(o.name || ' ' || o.short_name || ' ' || o.pinyin || ' ' || o.initials)`, normalizeTypedPinyin(q).toLowerCase())}
+      and ${matchesSearch({ names: [sql`o.name`, sql`o.short_name`] }, q)}
       and ${endsBy === undefined ? sql`true` : sql`t.end_on <= ${endsBy}`}`
 }
 

@@ -1,7 +1,7 @@
 /** The country's provinces, prefectures and counties as choices of a form, to locate an organisation that is not on the platform. */
 import type { ChoiceProvider } from '#modules/core/cases'
-import { type Division, isGrouping, readDivisions, shortName, normalizeTypedPinyin } from '#modules/directory/areas'
-import { type Context, sql } from '#platform'
+import { type Division, isGrouping, readDivisions, shortName } from '#modules/directory/areas'
+import { type Context, normalizeTypedPinyin, sql } from '#platform'
 import { type Answers, type Chosen, isChosen } from '#procedures'
 import { areaDistance } from '#rules'
 

@@ -4,11 +4,10 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listTransfers } from '#contract/membership/transfers'
 import { nameOf } from '#modules/directory/organisations'
-import { type Context, listPage, type LocalizedText, type Node, Scope, type Services, sql, type Task } from '#platform'
+import { type Context, createMatcher, listPage, type LocalizedText, type Node, Scope, type Services, sql, type Task } from '#platform'
 import { type Answers, isChosen } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf, countDaysInclusive } from '#rules'
-import { containsWords } from '#search'
 import { goesToOutsideArea } from './areaChoices.ts'
 import { inboundProcedures, stalledStates, textAnswer, inTransitStates } from './row.ts'
 
@@ -62,10 +61,11 @@ export function listTransfersInTransit(
   query: QueryOf<typeof listTransfers>,
 ): Promise<ReturnsOf<typeof listTransfers>> {
   if (query.q === undefined) return loadPage(ctx, keys, node, query)
+  const matches = createMatcher(query.q)
   return filterPages(
     query,
     (paging) => loadPage(ctx, keys, node, { ...query, ...paging }),
-    ({ name, from, to, waitsAt, stateWords }) => containsWords([name, from, to, waitsAt, stateWords.zh, stateWords.en], query.q),
+    ({ name, from, to, waitsAt, stateWords }) => matches({ names: [name, from, to, waitsAt], texts: [stateWords.zh, stateWords.en] }),
   )
 }
 

@@ -4,7 +4,7 @@ import { type Duty, dutyGroups, dutyStates, type listDuties, type summariseDutie
 import type { countDuties } from '#contract/party-life/supervision'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { namesOf } from '#modules/directory/organisations'
-import { type Context, type MeasureSource, isDay, type Node, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
+import { type Context, invalidCursor, isDay, matchesSearch, type MeasureSource, type Node, type RawBuilder, Scope, sql } from '#platform'
 import { citeRuleVersion, dayOf, endOfMonth, findRule, gatheringKindForRule, findRuleVersion } from '#rules'
 import { findStateName, shortNames } from './labels.ts'
 import { isToRecordSql, isToRemindSql, lastDaySql, urgencySql } from './urgency.ts'
@@ -93,7 +93,7 @@ function matchesFilter(ctx: Context, node: Node, query: QueryOf<typeof countDuti
     conditions.push(sql`exists (select from duties.reminder r where ${remindsOfDuty}) = ${query.reminded === 'true'}`)
   if (query.q)
     conditions.push(sql`exists (select from organisations.organisation o
-      where o.id = d.organisation_id and (strpos(o.short_name, ${query.q}) > 0 or strpos(o.name, ${query.q}) > 0))`)
+      where o.id = d.organisation_id and ${matchesSearch({ names: [sql`o.short_name`, sql`o.name`] }, query.q)})`)
   return sql<boolean>`${sql.join(conditions, sql` and `)}`
 }
 

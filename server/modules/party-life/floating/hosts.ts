@@ -4,8 +4,7 @@ import type * as contract from '#contract/party-life/hosts'
 import { areaNames } from '#modules/directory/areas'
 import { getMeetingScope, getGatheringStatus } from '#modules/party-life/meetings'
 import { findNode, namesOf } from '#modules/directory/organisations'
-import { type Context, DomainError, type Node, save, sql } from '#platform'
-import { containsText } from '#search'
+import { type Context, createMatcher, DomainError, type Node, save, sql } from '#platform'
 
 type HostPlace = z.output<typeof contract.HostPlace>
 
@@ -58,10 +57,8 @@ export async function listHosts(
       and exists (select from organisations.organisation o where o.id = h.organisation_id and o.dissolved_on is null)
     order by not h.takes_in, h.county, h.address limit 200`)
   const items = await serializeHostPlaces(ctx, rows)
-  const searchText = q.trim()
-  const matches = ({ organisationName, address, areaName, route }: HostPlace) =>
-    [organisationName, address, areaName, route].some((text) => containsText(text, searchText))
-  return { items: searchText === '' ? items : items.filter(matches) }
+  const matches = createMatcher(q)
+  return { items: items.filter((host) => matches({ names: [host.organisationName, host.areaName], texts: [host.address, host.route] })) }
 }
 
 const contentOf = ({ address, hours, languages, route, phone, takesIn }: z.output<typeof contract.HostPlaceInput>) =>

@@ -1,7 +1,7 @@
 /** Lists outgoing and incoming floating members. */
 import type * as contract from '#contract/party-life/floating'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
-import { contains, type Context, listPage, type Node, Scope, sql } from '#platform'
+import { type Context, listPage, matchesSearch, type Node, Scope, sql } from '#platform'
 import { addMonths, dayOf, floatStates } from '#rules'
 import { isAbsenceOver, serializeRegistrationRows, registrationRows } from './rows.ts'
 
@@ -29,7 +29,7 @@ export async function list(
   const isMatch = sql`${inScope} and ${query.all === 'true' ? sql`true` : sql`not ${isAbsenceOver}`}
     and ${query.areaCode === undefined ? sql`true` : sql`starts_with(r.area_code, ${areaPrefix(query.areaCode)})`}
     and ${query.fromCode === undefined ? sql`true` : sql`r.county = ${query.fromCode}`}
-    and ${query.q === '' ? sql`true` : sql`(${contains(sql`r.name`, query.q)} or ${contains(sql`r.unit`, query.q)} or ${contains(sql`r.place`, query.q)})`}`
+    and ${matchesSearch({ names: [sql`r.name`, sql`r.unit`, sql`r.place`] }, query.q)}`
   const hasState = query.state === undefined ? sql`true` : sql`r.state = ${query.state}`
   const hasDeadline = sql`${query.clock === undefined ? sql`true` : sql`r.clocks ->> ${query.clock} < ${addMonths(today, 1)}`}
     and ${query.overdue === undefined ? sql`true` : sql`not ${isAbsenceOver} and r.clocks ->> ${query.overdue} < ${today}`}`

@@ -1,5 +1,6 @@
 /** Finds gatherings by words in their title, week by week, through the index `gathering_search`. */
-import { containsNormalized, type Node, type RawBuilder, sql } from '#platform'
+import { isBelowCounty } from '#modules/directory/organisations'
+import { listIndexedParts, matchesSearch, type Node, type RawBuilder, sql } from '#platform'
 
 /** The expression of `gathering_search`. PostgreSQL uses the index only for exactly this expression. */
 const indexedKeys = sql`meetings.search_keys(g.planned_start, platform.grams(g.title) || array[left(g.path, 18), left(g.path, 27), left(g.path, 36)])`
@@ -10,16 +11,12 @@ const levelLength = 9
 /** True for the tree's first four levels. A lower organisation has so few gatherings that reading them all is faster than the index. */
 export const usesTitleIndex = ({ path }: Node): boolean => path.length <= 4 * levelLength
 
-/** True for a part of a county. It has so few gatherings that the index can select them by single characters instead of pairs. */
-const isBelowCounty = ({ kind, county, parentId }: Node): boolean =>
-  parentId !== null && kind !== 'LOCAL_COMMITTEE' && !county.endsWith('00')
-
-/**
- * SQL condition: the title of gathering `g` contains `text`, ignoring case. It also ignores width and punctuation, except where the search
- * needs the index's pairs, which hold the title as typed.
- */
-export const titleContains = (node: Node, text: string, usesIndex: boolean): RawBuilder<boolean> =>
-  usesIndex && !isBelowCounty(node) ? sql<boolean>`position(lower(${text}) in lower(g.title)) > 0` : containsNormalized(sql`g.title`, text)
+/** SQL condition: the title of gathering `g` matches the search. Where the index's pairs select the rows, it is as strict as `matchesIndexed`. */
+export function titleContains(node: Node, text: string, usesIndex: boolean): RawBuilder<boolean> {
+  const parts = usesIndex && !isBelowCounty(node) ? listIndexedParts(text) : []
+  const hasParts = parts.map((part) => sql`position(lower(${part}) in lower(g.title)) > 0`)
+  return sql`(${sql.join([...hasParts, matchesSearch({ texts: [sql`g.title`] }, text)], sql` and `)})`
+}
 
 /**
  * SQL: relation `w` with the `start` of each week that has a gathering, in order. PostgreSQL computes only the weeks that a query reads.
@@ -42,7 +39,9 @@ export function weeksWithGatherings(period: readonly RawBuilder<boolean>[], orde
  * @param node one for which `usesTitleIndex` is true
  */
 export function candidatesInWeek(node: Node, text: string): RawBuilder<unknown> {
-  const grams = isBelowCounty(node) ? sql`${text.match(/[\u3400-\u9fff]/g) ?? []}::text[]` : sql`platform.sought(${text})`
+  // A part of a county has so few gatherings that single characters select them.
+  const pairs = listIndexedParts(text).map((part) => sql`platform.sought(${part})`)
+  const grams = isBelowCounty(node) ? sql`${text.match(/[\u3400-\u9fff]/g) ?? []}::text[]` : sql.join(pairs, sql` || `)
   const terms = sql`${grams} || ${node.path.length === levelLength ? [] : [node.path]}::text[]`
   return sql`(select * from meetings.gathering g where ${indexedKeys} @> meetings.search_keys(w.start, ${terms}) offset 0) g`
 }

@@ -37,7 +37,7 @@ export async function listQuestions(ctx: Context, node: Node, query: QueryOf<typ
       from: latestRevisions,
       where: sql`${isVisible} and q.is_retired = ${query.retired !== undefined}`,
       filters: { type: sql`q.type`, usage: sql`q.usage`, topic: sql`q.topic` },
-      search: [sql`q.stem`],
+      search: { texts: [sql`q.stem`] },
       order: [['integer', sql`q.position`, 'desc']],
       sorts: { stem: ['text', sql`q.stem`], topic: ['text', sql`q.topic`] },
     }),

@@ -9,7 +9,6 @@ import { namesOf, superiorsOf, ancestorsOf } from '#modules/directory/organisati
 import {
   advisoryLock,
   checkIdempotency,
-  containsNormalized,
   type Context,
   domainError,
   DomainError,
@@ -17,6 +16,7 @@ import {
   holdFiles,
   insert,
   listPage,
+  matchesSearch,
   newestFirst,
   type Node,
   type RawBuilder,
@@ -82,8 +82,7 @@ export async function listOffered(ctx: Context, query: QueryOf<typeof listPacks>
   if (node === undefined) return { items: [], next: null, topics: [] }
   const { q, topic = null } = query
   const offered = sql`${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}`
-  const searched = sql`concat_ws(' ', p.title, p.summary, p.topic, study.text_of(p.parts))`
-  const matches = q === undefined ? sql`true` : containsNormalized(searched, q)
+  const matches = matchesSearch({ texts: [sql`p.title`, sql`p.summary`, sql`p.topic`, sql`study.text_of(p.parts)`] }, q)
   const [found, topics] = await Promise.all([
     listWhere(ctx, sql`${offered} and p.topic = coalesce(${topic}, p.topic) and ${matches}`, forReaders, query),
     ctx.query(

@@ -13,6 +13,7 @@ import {
   listPage,
   type ListPage,
   type ListQuery,
+  matchesSearch,
   type Node,
   type RawBuilder,
   type Services,
@@ -99,8 +100,7 @@ async function filterCondition(ctx: Context, node: Node, filters: Filters): Prom
   if (kind === 'REFUSED') conditions.push(sql`a.row_count = 0`)
   else if (kind !== undefined) conditions.push(sql`a.operation = any(${contract.auditKinds[kind].operations}::text[])`)
   if (role !== undefined) conditions.push(sql`a.post_role = ${role}`)
-  if (purpose !== undefined && purpose.trim() !== '')
-    conditions.push(sql`a.purpose ilike ${`%${purpose.trim().replaceAll(/[%_\\]/g, String.raw`\$&`)}%`}`)
+  if (purpose !== undefined && purpose.trim() !== '') conditions.push(matchesSearch({ texts: [sql`a.purpose`] }, purpose))
   // The county is the first column of the subject index.
   if (subject !== undefined) conditions.push(sql`a.subject_id = ${subject}`)
   if (county !== undefined) conditions.push(sql`a.county = ${county}`)

@@ -4,10 +4,9 @@ import * as contract from '#contract/public-services/partnerships'
 import { holds } from '#contract/roles'
 import { loadListedAnswers } from '#modules/core/cases'
 import { findPlaces, placeName, placesWithin } from '#modules/directory/agencies'
-import { type Context, listPage, type Node, type RawBuilder, type Services, slicePage, sql, type TableRow } from '#platform'
+import { type Context, createMatcher, listPage, type Node, type RawBuilder, type Services, slicePage, sql, type TableRow } from '#platform'
 import { type Answers, getAttachedFiles, isChosen } from '#procedures'
 import { findProcedure, findRegister } from '#procedures/definitions'
-import { containsText } from '#search'
 import { isWithinReach } from './wishes.ts'
 
 type Page = ReturnsOf<typeof contract.listPartnerships>
@@ -60,6 +59,7 @@ type Selection = Record<'condition' | 'openAt' | 'mayClaim', RawBuilder<unknown>
 
 async function listRows(ctx: Context, services: Services, { condition, openAt, mayClaim }: Selection, search: Search): Promise<Page> {
   const { stage, category, q = '' } = search
+  const matches = createMatcher(q)
   const searchesAnswers = q !== '' || category !== undefined
   const { items: cases, next } = await listPage(ctx, searchesAnswers ? { limit: contract.maxSearchedCases } : search, {
     columns: sql<CaseRow>`k.id, k.county, k.procedure, k.version, k.state, k.opened_on, k.late, k.due_on as due, k.received_by,
@@ -74,7 +74,7 @@ async function listRows(ctx: Context, services: Services, { condition, openAt, m
   const rows = cases
     .filter(({ id }) => category === undefined || answers.get(id)?.['kind'] === category)
     .map((row) => toRow(row, answers.get(row.id) ?? {}, providers))
-    .filter(({ title, communityName, unitName }) => containsText(`${title} ${communityName} ${unitName}`, q))
+    .filter(({ title, communityName, unitName }) => matches({ names: [communityName, unitName], texts: [title] }))
   return searchesAnswers ? slicePage(rows, search) : { items: rows, next }
 }
 

@@ -15,7 +15,7 @@ export function listResources(ctx: Context, node: Node, query: QueryOf<typeof co
     where: sql`e.register = 'resources' and e.latest and not e.gone and coalesce(e.until_on >= platform.today(), true)
       and (e.county = ${node.county} or ${isWithin})`,
     filters: { category: sql`e.answers ->> 'kind'`, time: (time) => sql`jsonb_exists(e.answers -> 'times', ${time})` },
-    search: [sql`e.found_by`, unitName],
+    search: { names: [sql`e.name`, unitName], texts: [sql`e.found_by`] },
     order: sql`e.organisation_id = ${node.id} desc, unit_name, e.name, e.id`,
     sorts: { name: ['text', sql`e.name`], unitName: ['text', unitName] },
   })

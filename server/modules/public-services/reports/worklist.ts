@@ -7,10 +7,10 @@ import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import {
   afterCursor,
   assertUnchanged,
-  containsNormalized,
   type Context,
   domainError,
   DomainError,
+  matchesSearch,
   type Node,
   pageOf,
   type RawBuilder,
@@ -132,10 +132,10 @@ async function findRareMatches(ctx: Context, county: string, words: string[]): P
 
 /** Finds the reports that match only without width and punctuation. No index serves this, so it reads the county's newest 1,000. */
 async function findNormalizedMatches(ctx: Context, county: string, words: string[]): Promise<string[]> {
-  const matches = words.map((word) => containsNormalized(sql`r.words || ' ' || r.address`, word))
+  const matches = matchesSearch({ texts: [sql`r.words`, sql`r.address`] }, words.join(' '))
   const rows = await ctx.query(sql<{ id: string }>`
     select id from (select id, words, address from reports.report where county = ${county} order by made_at desc limit 1000) r
-    where not (${containsAllTerms(words)}) and ${sql.join(matches, sql` and `)}`)
+    where not (${containsAllTerms(words)}) and ${matches}`)
   return rows.map(({ id }) => id)
 }
 

@@ -1,10 +1,10 @@
 /** The top administrators' view of the agencies: their staff, where their cases go, and whether the services are ready. */
 import { isStaffed, receiverOf, staffOf } from '#modules/directory/agencies'
-import { actsAsCounty, normalizeTypedPinyin } from '#modules/directory/areas'
+import { actsAsCounty } from '#modules/directory/areas'
 import { agenciesWithStranded } from '#modules/core/cases'
 import type * as contract from '#contract/directory/directory'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
-import { type Context, sql, invalidCursor } from '#platform'
+import { type Context, invalidCursor, matchesSearch, sql } from '#platform'
 import { itemsOn } from '#procedures/definitions'
 import { dayOf } from '#rules'
 
@@ -24,9 +24,7 @@ export async function listDirectory(
   if (!/^\d{1,6}$/.test(cursor)) throw invalidCursor()
   const conditions = [
     sql`g.closed_on is null`,
-    ...(q === undefined
-      ? []
-      : [sql`position(lower(${normalizeTypedPinyin(q)}) in lower(concat_ws(' ', g.name, area.name, area.pinyin, area.initials))) > 0`]),
+    matchesSearch({ names: [sql`g.name`, sql`area.name`] }, q),
     ...(kind === undefined ? [] : [sql`g.kind = ${kind}`]),
     ...(view === undefined ? [] : [views[view]]),
     ...(id === undefined ? [] : [sql`g.id = ${id}`]),

@@ -1,4 +1,5 @@
 /** Catalogue search. The catalogue is in memory, and scanning 4,760 rows takes one or two milliseconds. */
+import { createMatcher } from '#platform'
 import type { z } from 'zod'
 import { toPinyin } from '#modules/directory/areas'
 import type { QueryOf } from '#contract/operation'
@@ -6,7 +7,7 @@ import type { ItemRow, listItems } from '#contract/public-services/services'
 import { type SearchKeys, buildSearchKeys, searchByKeys } from '#procedures'
 import { itemsOn, lifeEventsOn, getItemVersions } from '#procedures/definitions'
 import { type Item, type LifeEvent, procedureCodeOf } from '#procedures/services'
-import { containsText, createIndex, type SearchIndex } from '#search'
+import { createIndex, type SearchIndex } from '#search'
 import { serviceDocument } from '#search/services'
 
 export type Row = z.output<typeof ItemRow>
@@ -100,6 +101,7 @@ export function searchCatalogue(rows: readonly Row[], { q, category, type, level
   if (view === 'common') return common.flatMap((code) => wanted.find((row) => row.code === code) ?? [])
   if (q === undefined) return wanted
   const ranked = searchByKeys(wanted, q, (row) => findables.get(row) ?? findableOf(row))
-  const found = [...new Set([...ranked, ...wanted.filter(({ name }) => containsText(name.zh, q))])]
+  const matches = createMatcher(q)
+  const found = [...new Set([...ranked, ...wanted.filter(({ name }) => matches({ names: [name.zh] }))])]
   return [...found.filter(({ example }) => !example), ...found.filter(({ example }) => example)]
 }

@@ -5,7 +5,7 @@ import { talentFields, talentLevels } from '#contract/public-services/talents'
 import { holds } from '#contract/roles'
 import { type CaseDetail, type ChoiceProvider, countyAndAncestors, type StepHooks } from '#modules/core/cases'
 import { findPlaces, placeName } from '#modules/directory/agencies'
-import { isActiveIn, mergeEntry, removeEntry, saveEntry, type SelectableEntry } from '#modules/directory/registers'
+import { isActiveIn, matchesEntry, mergeEntry, removeEntry, saveEntry, type SelectableEntry } from '#modules/directory/registers'
 import { type Context, type Node, Scope, type Services, sql } from '#platform'
 import { type Answers, getMaxTextLength, type Person } from '#procedures'
 import { findRegister, tracks } from '#procedures/definitions'
@@ -29,7 +29,7 @@ export const listPoolChoices: ChoiceProvider = async (ctx, { answers, q = '', id
     select e.id as "entryId", e.name, e.organisation_id, ${placeName(sql`e.organisation_id`)} as "organisationName",
       e.answers ->> 'field' as field, e.answers ->> 'unit' as unit
     from registers.entry e where ${isActiveIn('talents')} and ${new Scope(post.node.path).covers(sql`e.path`)}
-      and ${id === undefined ? sql`position(${q.toLowerCase()} in e.found_by) > 0` : sql`e.id = ${id}`}
+      and ${id === undefined ? matchesEntry(q) : sql`e.id = ${id}`}
     order by e.answers ->> 'field' = ${(answers?.['field'] as Field | undefined) ?? ''} desc, e.path, e.name limit 50`)
   if (id === undefined && rows.length > 0)
     ctx.audit({ operation: listEntries.id, county: post.node.county, subjectId: null, rows: rows.length })

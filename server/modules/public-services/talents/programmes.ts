@@ -8,8 +8,8 @@ import {
   readCaseUnrestricted,
 } from '#modules/core/cases'
 import { findPlaces, placeName } from '#modules/directory/agencies'
-import { isActiveIn, type SelectableEntry } from '#modules/directory/registers'
-import { advisoryLock, containsNormalized, type Context, type LocalizedText, sql, validationError, type Services } from '#platform'
+import { isActiveIn, matchesEntry, type SelectableEntry } from '#modules/directory/registers'
+import { advisoryLock, type Context, type LocalizedText, type Services, sql, validationError } from '#platform'
 import type { Answers, Chosen, Person } from '#procedures'
 import { dayOf, formatDay, formatDayWithYear } from '#rules'
 import { assertWorkingAge } from './age.ts'
@@ -22,7 +22,7 @@ export const listProgrammeChoices: ChoiceProvider = async (ctx, { from, q = '', 
   const owner = placeName(sql`e.organisation_id`)
   const isOpen = sql`${dayOf(ctx.now)} between e.answers ->> 'firstDay' and e.answers ->> 'lastDay'
     and (e.answers ->> 'places')::int > (select count(*) from cases.case where about_id = e.id and procedure = 'talent-programme' and state = 'AWARDED')
-    and (${containsNormalized(sql`e.found_by`, q.toLowerCase())} or position(${q} in ${owner}) > 0)`
+    and ${matchesEntry(q)}`
   const rows = await ctx.query(sql<SelectableEntry & { answers: Programme }>`
     select e.id as "entryId", e.name, e.organisation_id, ${owner} as "organisationName", e.answers from registers.entry e
     where ${isActiveIn('talent-programmes')} and ${id === undefined ? isOpen : sql`e.id = ${id}`}

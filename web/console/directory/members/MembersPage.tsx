@@ -8,8 +8,7 @@ import { pageTitle } from '../../ui/navigation.ts'
 import { isBranch, type Organisation } from '../organisations/organisation/organisation.ts'
 import { maxPeoplePerDay } from '#contract/roles'
 import { call, callForFile } from '../../../shared/client.ts'
-import { dynamicKey, useT } from '../../../shared/i18n.ts'
-import { usePagedOperation } from '../../../shared/query.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { newIdFor } from '../../../shared/form/draft.ts'
@@ -21,6 +20,7 @@ import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { SelectionBar } from '../../ui/list/SelectionBar.tsx'
+import { useSortedList } from '../../ui/list/useList.ts'
 import { useSelection } from '../../ui/list/useSelection.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { BulkEdit } from './BulkEdit.tsx'
@@ -79,15 +79,8 @@ function MemberList({ organisation }: { organisation: Organisation }) {
     joinedFrom: given('joinedFrom'),
     joinedUntil: given('joinedUntil'),
     membership: given('membership', memberships.words),
-    sort: {
-      type: 'one of',
-      label: t('console.members.sort'),
-      usual: 'name',
-      options: ['name', 'joinedOn'],
-      nameOf: (each) => t(dynamicKey(`console.members.sortBy.${each}`)),
-    },
   })
-  const request = usePagedOperation(listMembers, {
+  const request = useSortedList(listMembers, ['name', 'joinedOn'], {
     params: { organisationId: organisation.id },
     query: { ...filters.chosen, membership: memberships.find((each) => each === filters.chosen.membership), limit: 100 },
   })

@@ -1,7 +1,7 @@
 /** Lists the changes of a roster update, and stores the uploader's choices. */
 import { type listRosterChanges, type putRosterChanges, RosterChange, rosterChangeKinds } from '#contract/administration/rosterUpdates'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
-import { type Context, type Services, validationError } from '#platform'
+import { type Context, createMatcher, type Services, validationError } from '#platform'
 import { dayOf } from '#rules'
 import { assertState, type ImportRecord, openOwnImport, updateImport } from '../records.ts'
 import { type Change, loadComparison, saveComparison, takesDate } from './comparison.ts'
@@ -15,8 +15,9 @@ export async function listChanges(
 ): Promise<ReturnsOf<typeof listRosterChanges>> {
   const { node } = await openOwnImport(ctx, services, id)
   const { changes, omittedBranches } = await loadComparison(ctx, services, id)
+  const matches = createMatcher(q)
   const found = changes
-    .filter((change) => change.kind === (kind ?? change.kind) && `${change.name} ${change.branchName}`.includes(q.trim()))
+    .filter((change) => change.kind === (kind ?? change.kind) && matches({ names: [change.name, change.branchName] }))
     .toSorted((a, b) => Number(b.outcome === 'failed') - Number(a.outcome === 'failed'))
   const items = found
     .slice(offset, offset + limit)

@@ -2,10 +2,9 @@
 import type { listCases } from '#contract/core/cases'
 import { findChoiceProblem, parseChoices } from '#contract/core/choiceFilter'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
-import { type Context, type Node, type Services, validationError } from '#platform'
+import { type Context, createMatcher, type Node, type Services, validationError } from '#platform'
 import { isChosen, isMember } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
-import { containsWords } from '#search'
 import { listOfficeCases } from '../list.ts'
 import { filterPages } from './filterPages.ts'
 import { getListLayout } from './layout.ts'
@@ -39,6 +38,7 @@ export async function listFilteredCases(ctx: Context, keys: Pick<Services, 'secr
   const load = (paging: Pick<Query, 'cursor' | 'limit'>) =>
     listOfficeCases(ctx, keys, node, { ...query, ...paging, q: search === undefined ? q : undefined }, Object.keys(fields))
   if ((search ?? query.choices ?? from ?? until) === undefined) return load(query)
+  const matches = createMatcher(search)
   return filterPages(query, load, ({ name, receivedByName, said, openedOn }) => {
     const day = dayField === null ? openedOn : answerText(said[dayField])
     const texts = Object.entries(said).map(([key, answer]) => fields[key]?.options?.[answerText(answer)]?.zh ?? answerText(answer))
@@ -46,7 +46,7 @@ export async function listFilteredCases(ctx: Context, keys: Pick<Services, 'secr
       (from === undefined || day >= from) &&
       (until === undefined || (day !== '' && day <= until)) &&
       choices.every(([key, option]) => [said[key]].flat().includes(option)) &&
-      containsWords([name, receivedByName, ...texts], search)
+      matches({ names: [name, receivedByName], texts })
     )
   })
 }

@@ -40,7 +40,8 @@ export async function listChanges(
         jsonb_build_object('on', ${dayOfMoment('voided_at')}, 'byName', by_name, 'reason', reason, 'amendedTo', amended_to), voided_at
       from members.voided_change where ${isWanted}) c,
       members.name_in_ledger(c.county, c.member_id, c.organisation_id) m(name)`,
-    where: sql`strpos(m.name, ${q}) > 0`,
+    where: sql`true`,
+    search: { names: [sql`m.name`] },
     order: sql`c.place desc, c.voided_at desc, c.id`,
   })
   const hashOf = (row: Row) => hashOfMatter(correctMemberChange, matterOf(row))

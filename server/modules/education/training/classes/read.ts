@@ -12,6 +12,7 @@ import { nameOf, selectActiveSubtreeIds, selectOwnAndSuperiorIds } from '#module
 import { isRevokedEnrolment } from '#modules/party-life/study'
 import {
   type Context,
+  createMatcher,
   domainError,
   listPage,
   type LocalizedText,
@@ -24,7 +25,6 @@ import {
 } from '#platform'
 import { type Answers, getCaseState, isChosen } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
-import { containsWords } from '#search'
 
 export type Keys = Pick<Services, 'secrets'>
 export type Schedule = Pick<TrainingClass, 'title' | 'audience' | 'firstDay' | 'lastDay' | 'hours' | 'places' | 'roomName'>
@@ -106,11 +106,14 @@ export function listClasses(
   const { q, from, until } = query
   if ((q ?? from ?? until) === undefined) return loadClassPage(ctx, keys, node, query)
   assertPeriod(query)
+  const matches = createMatcher(q)
   return filterPages(
     query,
     (paging) => loadClassPage(ctx, keys, node, { ...query, ...paging }),
     ({ title, audience, roomName, organisationName, firstDay }) =>
-      firstDay >= (from ?? firstDay) && firstDay <= (until ?? firstDay) && containsWords([title, audience, roomName, organisationName], q),
+      firstDay >= (from ?? firstDay) &&
+      firstDay <= (until ?? firstDay) &&
+      matches({ names: [organisationName], texts: [title, audience, roomName] }),
   )
 }
 

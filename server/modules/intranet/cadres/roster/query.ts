@@ -2,8 +2,7 @@
 import { ethnicities, listMinorityCodes } from '#contract/codes'
 import { educationTiers, levels, sexes } from '#contract/intranet/personnel'
 import { type Criteria, type RosterColumn, type RosterRow, textCriteria, yearCriteria } from '#contract/intranet/roster'
-import { normalizeTypedPinyin } from '#modules/directory/areas'
-import { type Context, type Node, type RawBuilder, relation, sql, type TableRow, validationError } from '#platform'
+import { type Context, matchesSearch, type Node, type RawBuilder, relation, sql, type TableRow, validationError } from '#platform'
 import { addYears, dayOf, yearsOld } from '#rules'
 import type { Versions } from '../decisions/record.ts'
 import { formatDottedMonth } from '../form/content.ts'
@@ -23,17 +22,13 @@ const yearColumns = {
 }
 
 /** Words separated by spaces must all occur in one of the columns. Of words separated by 、 or a comma, one must. */
-function wordConditions(text: string, keys: readonly string[]): Condition[] {
+function wordConditions(text: string, texts: readonly string[], names: readonly string[] = []): Condition[] {
   const groups = text.replaceAll(/\s*[、，,]\s*/g, '、').split(/\s+/)
   return groups.flatMap((group) => {
     const tests = group
       .split('、')
       .filter(Boolean)
-      .flatMap((word) => {
-        const pattern = `%${word.replaceAll(/[\\%_]/g, String.raw`\$&`)}%`
-        // Folding the case of a long text is slow, and only Latin letters need it.
-        return keys.map((key) => (/[a-z]/i.test(word) ? sql`${columnOf(key)} ilike ${pattern}` : sql`${columnOf(key)} like ${pattern}`))
-      })
+      .map((word) => matchesSearch({ names: names.map(columnOf), texts: texts.map(columnOf) }, word))
     return tests.length === 0 ? [] : [sql`(${sql.join(tests, sql` or `)})`]
   })
 }
@@ -66,12 +61,11 @@ function conditionsOf(criteria: Criteria, today: string): Condition[] {
     // A file without any career is new, not that of a former cadre.
     former === undefined && sql`(s.level_index is not null or s.is_servant or s.career = '')`,
   ]
-  const typed = normalizeTypedPinyin(q)
   return [
     ...fixed.filter((condition) => typeof condition === 'object'),
     ...yearConditions(criteria, today),
     ...textCriteria.flatMap((key) => wordConditions(criteria[key] ?? '', [key === 'title' ? 'post' : key])),
-    ...wordConditions(typed, /^[a-z\s]+$/i.test(typed) ? ['spelt', 'name', 'post', 'school'] : ['name', 'post', 'school', 'career']),
+    ...wordConditions(q, /^[a-z\s]+$/i.test(q) ? ['post', 'school'] : ['post', 'school', 'career'], ['name']),
   ]
 }
 

@@ -45,7 +45,7 @@ export const listBatches = (ctx: Context, query: QueryOf<typeof contract.listPos
     from: sql`identity.post_batch b`,
     where: isInScope(ctx),
     filters: { state: sql`b.state` },
-    search: [sql`b.title`, sql`b.proposer_name`, nodeName('b')],
+    search: { names: [sql`b.proposer_name`, nodeName('b')], texts: [sql`b.title`] },
     order: newestFirst(sql`b.created_at`, sql`b.id`),
     sorts: { title: ['text', sql`b.title`], proposerName: ['text', sql`b.proposer_name`], createdAt: ['moment', sql`b.created_at`] },
   })
@@ -68,7 +68,7 @@ export async function listProposals(
     from: sql`identity.post_proposal p`,
     where: sql`p.batch_id = ${batchId}`,
     filters: { state: sql`p.state` },
-    search: [sql`p.name`, nodeName('p')],
+    search: { names: [sql`p.name`, nodeName('p')] },
     order: [['integer', sql`p.position`]],
     sorts: { name: ['text', sql`p.name`], organisationName: ['text', nodeName('p')] },
   })

@@ -64,7 +64,7 @@ async function listAccounts(
     from: sql`platform.account a`,
     where: isListedAccountSql(ctx),
     filters: { only: (only) => subsets[only] },
-    search: [sql`a.name`],
+    search: { names: [sql`a.name`] },
     order: sql`a.name, a.id`,
   })
   const posts = await ctx.query(sql<{ accountId: string; role: Role; nodeId: string }>`

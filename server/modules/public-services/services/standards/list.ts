@@ -3,7 +3,7 @@ import { areaCodePrefix } from '#modules/directory/areas'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { StandardKind } from '#contract/public-services/standardKinds'
 import { type listStandards as operation, type StandardInput, standardStates } from '#contract/public-services/standards'
-import { type Context, DomainError, hashOf, type Node, slicePage, sql, uuidFromHash, versionOf } from '#platform'
+import { type Context, createMatcher, DomainError, hashOf, type Node, slicePage, sql, uuidFromHash, versionOf } from '#platform'
 import { findSharedSource, hasExpired, listExpectedKinds, procedureCodeOf, resolveStandards, type Service } from '#procedures/services'
 import { dayOf } from '#rules'
 import { coversArea, coversStandard, findStandardScope, type StandardScope } from './scope.ts'
@@ -77,9 +77,10 @@ export async function listStandards(
   const today = dayOf(ctx.now)
   const stored = await listStoredRows(ctx, scope, today)
   const rank = (row: Row) => standardStates.indexOf(row.state) * 2 + Number(row.kind === 'FEE')
+  const matches = createMatcher(q)
   const rows = [...stored, ...listMissingRows(scope, stored, today)]
     .filter((row) => (kind ?? row.kind) === row.kind && (state ?? row.state) === row.state)
-    .filter(({ name, areaName }) => `${name.zh} ${name.en} ${areaName}`.toLowerCase().includes(q.toLowerCase()))
+    .filter(({ name, areaName }) => matches({ names: [name.zh, areaName], texts: [name.en] }))
     .toSorted((a, b) => rank(a) - rank(b))
   const services = scope.mayEnter ? [...scope.services].map(([code, { name }]) => ({ code, name })) : []
   return { ...slicePage(rows, paging), total: rows.length, services }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { containsWords } from './textMatch.ts'
+import { containsWords } from './index.ts'
 
 const cells = ['“草果烘干”补贴ＡＰＰ', '金组〔2026〕3号', '300.00', '5%']
 
