@@ -49,7 +49,7 @@ export function containsNormalized(text: Sql, searchText: string): RawBuilder<bo
   return sql`(${hasCharacter} and (${hasTyped} or strpos(platform.search_text(${text}), ${normalized}) > 0))`
 }
 
-const joinTexts = (texts: readonly Sql[]): Sql => sql`concat_ws(' ', ${sql.join(texts)})`
+const joinTexts = (texts: readonly Sql[]): Sql => (texts.length === 1 ? sql`(${texts[0]})` : sql`concat_ws(' ', ${sql.join(texts)})`)
 
 /** SQL: does the row contain the search, or each of its words? An empty search matches. Reads every row; see `matchesIndexed`. */
 export function matchesSearch({ names = [], texts = [] }: Searched<Sql>, search = ''): RawBuilder<boolean> {

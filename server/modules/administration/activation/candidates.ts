@@ -22,6 +22,8 @@ export async function findCandidates(
   name: string,
   state: Person['state'] | undefined,
 ): Promise<string[] | undefined> {
+  // Testing a county's people for pinyin is faster than testing all accounts of the province.
+  if (!place.county.endsWith('00') && /^[a-z]/i.test(name)) return undefined
   const select = name === '' ? state && selectByState[state] : selectByName(place, name)
   return select && findFewIds(ctx, select)
 }
