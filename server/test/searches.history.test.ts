@@ -16,6 +16,7 @@ const fields: Record<string, string> = {
   'forms.listReplies': 'organisationName',
   'imports.list': 'fileName',
   'incidents.listInstructions': 'subject',
+  'organisations.searchOrganisations': 'shortName',
   'questionbank.listQuestions': 'stem',
   'reports.listReports': 'address',
   'warnings.listWarnings': 'areaName',
@@ -59,7 +60,7 @@ test.each(searches.filter(({ id }) => !untried.includes(id)).map((list) => [list
     const rows = (await readPage(read, probe)).items
     const field = fields[id] ?? ['title', 'name', 'organisationName'].find((name) => rows.some((row) => name in row)) ?? ''
     const text = rows.map((row) => textOf(row[field])).find(Boolean) ?? ''
-    const isName = /^name$|^(area|organisation)Name$/.test(field) && !withoutPinyin.includes(id)
+    const isName = /^name$|^(area|organisation|short)Name$/.test(field) && !withoutPinyin.includes(id)
     expect(text, field).not.toBe('')
     const hasRow = (items: Item[]) => items.some((item) => textOf(item[field]) === text)
     for (const q of listSpellings(text.slice(0, 12), isName))

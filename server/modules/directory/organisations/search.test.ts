@@ -70,6 +70,12 @@ test('an exact name ranks first', async () => {
   expect(items[0]?.shortName).toBe('金河镇党委')
 })
 
+test('in a county, a name is also found by pinyin from its middle', async () => {
+  const county = await scopeOf(demoId('committee', '532530000000'))
+  const { items } = await inReadTransaction((ctx) => search(ctx, county, { q: 'shuihezhen', limit: 5 }))
+  expect(items[0]?.shortName).toBe('金水河镇党委')
+})
+
 test('nothing outside the scope is found', async () => {
   const xishan = await scopeOf(demoId('committee', '530112000000'))
   expect((await inReadTransaction((ctx) => search(ctx, xishan, { q: '隔界村', limit: 5 }))).items).toEqual([])

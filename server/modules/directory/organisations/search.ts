@@ -60,6 +60,8 @@ async function narrowScope(ctx: Context, scope: Scope, under: string | undefined
   return new Scope(node.path)
 }
 
+const toTyped = (search: string): string => normalizeTypedPinyin(search.replaceAll(/\s+/g, ''))
+
 function isOfKind(kind: Query['kind']) {
   if (kind === undefined) return sql`true`
   return kind === 'ANY_BUT_GROUP' ? sql`o.kind <> 'GROUP'` : sql`o.kind = any(${kind === 'ANY_BRANCH' ? branchKinds : [kind]}::text[])`
@@ -68,7 +70,7 @@ function isOfKind(kind: Query['kind']) {
 /** @returns one page of active organisations in the scope, each with a breadcrumb of its ancestors */
 export async function search(ctx: Context, within: Scope, query: Query) {
   const scope = await narrowScope(ctx, within, query.under)
-  const typed = normalizeTypedPinyin(query.q.replaceAll(/\s+/g, ''))
+  const typed = toTyped(query.q)
   const from = decodeCursor(query.cursor)
   const inside = sql`${scope.covers(sql`o.path`)} and o.dissolved_on is null and ${isOfKind(query.kind)}`
   const wanted = query.limit + 1
@@ -91,8 +93,9 @@ export async function search(ctx: Context, within: Scope, query: Query) {
         'rest',
         await listMatches(
           ctx,
+          scope,
           sql`${inside} and not ${exact} and not ${sound ?? sql`false`} and ${after('rest')}`,
-          { typed, words: query.q },
+          query.q,
           wanted - found.length,
         ),
       )
@@ -125,32 +128,30 @@ const queryByFilterIndex = (ctx: Context, where: RawBuilder<unknown>, limit: num
   ctx.query(sql<SearchRow>`
     select ${rowColumns}, o.path from (select * from organisations.organisation o where ${where} offset 0) o order by o.path limit ${limit}`)
 
+const isSmallScope = async (ctx: Context, scope: Scope): Promise<boolean> =>
+  (await ctx.find(
+    sql`select from organisations.organisation o where ${scope.covers(sql`o.path`)} order by o.path offset ${scanLimit} limit 1`,
+  )) === undefined
+
 /**
- * Matches the words in a name. Latin letters also match a prefix of the pinyin or initials. The first `scanLimit` rows are read without an
- * index, and so are also found by other readings and without their punctuation.
- * @param text `typed` is the search without spaces
+ * Matches the words in a name. Latin letters also match a prefix of the pinyin or initials. A scope of at most `scanLimit` organisations
+ * needs no index, so there a name is also found without its punctuation, and by pinyin anywhere and in every reading.
  */
-async function listMatches(
-  ctx: Context,
-  where: RawBuilder<unknown>,
-  text: { typed: string; words: string },
-  limit: number,
-): Promise<SearchRow[]> {
-  const letters = text.typed.toLowerCase()
+async function listMatches(ctx: Context, scope: Scope, where: RawBuilder<unknown>, words: string, limit: number): Promise<SearchRow[]> {
+  const letters = toTyped(words).toLowerCase()
   const end = `${letters}{`
   const names = sql`(o.name_full || ' ' || o.name || ' ' || o.short_name)`
   const bySpelling = /^[a-z0-9]+$/.test(letters)
     ? sql`(o.pinyin >= ${letters} and o.pinyin < ${end}) or (o.initials >= ${letters} and o.initials < ${end})`
     : sql`false`
-  const pattern = toPinyinPattern(letters, { initials: false })
+  if (await isSmallScope(ctx, scope)) {
+    const pattern = toPinyinPattern(letters, { initials: false })
+    const byReading = pattern === undefined ? sql`false` : sql`${names} ~ ${pattern}`
+    return queryInPathOrder(ctx, sql`${where} and (${bySpelling} or ${byReading} or ${matchesSearch({ texts: [names] }, words)})`, limit)
+  }
+  const matches = sql`(${bySpelling} or ${matchesIndexed(names, words.trim())})`
   const near = await ctx.query(sql<SearchRow>`
     select ${rowColumns}, o.path from (select * from organisations.organisation o where ${where} order by o.path limit ${scanLimit}) o
-    where ${bySpelling} or ${matchesSearch({ texts: [names] }, text.words)} or ${pattern === undefined ? sql`false` : sql`${names} ~ ${pattern}`}
-    order by o.path limit ${limit}`)
-  if (near.length === limit) return near
-  const isIndexed = sql`(${bySpelling} or ${matchesIndexed(names, text.words.trim())})`
-  return [
-    ...near,
-    ...(await queryByFilterIndex(ctx, sql`${where} and o.path > ${near.at(-1)?.path ?? ''} and ${isIndexed}`, limit - near.length)),
-  ]
+    where ${matches} order by o.path limit ${limit}`)
+  return near.length === limit ? near : queryByFilterIndex(ctx, sql`${where} and ${matches}`, limit)
 }
