@@ -76,8 +76,14 @@ const installationFault = /error while loading shared libraries|bwrap: /
 async function convert(content: Buffer, target: 'pdf' | 'docx', field: string): Promise<Buffer> {
   assertNoTransaction('a document')
   const label = target === 'pdf' ? 'PDF' : '.docx'
-  const refuse = (code: string, zh: string, en: string) =>
-    validationError(code, field, `${zh}。请在 Office 或 WPS 中另存为 ${label} 后上传。`, `${en}. Save it as ${label} and upload that.`)
+  const refuse = (code: string, zh: string, en: string, options?: ErrorOptions) =>
+    validationError(
+      code,
+      field,
+      `${zh}。请在 Office 或 WPS 中另存为 ${label} 后上传。`,
+      `${en}. Save it as ${label} and upload that.`,
+      options,
+    )
   const format = findOfficeFormat(content)
   const filter = format && importFilters[format]
   if (format === undefined || filter === undefined)
@@ -94,18 +100,10 @@ async function convert(content: Buffer, target: 'pdf' | 'docx', field: string): 
     runLibreOffice(source, filter, target, target === 'pdf' ? pdfFilter : wordFilters.docx).catch((error: NodeJS.ErrnoException) => {
       if (error.syscall === 'spawn soffice')
         throw refuse('FILE_TYPE_REFUSED', '服务器未安装 LibreOffice，无法转换该文件', 'The server has no LibreOffice to convert this file')
-      const failure = installationFault.test(error.message)
-        ? refuse(
-            'FILE_NOT_READABLE',
-            '服务器上的 LibreOffice 无法运行，暂不能转换该文件',
-            'The server’s LibreOffice does not run, so this file cannot be converted',
-          )
-        : refuse(
-            'FILE_NOT_READABLE',
-            '文件转换失败，可能已损坏或设有密码',
-            'The file could not be converted. It may be damaged or have a password',
-          )
-      throw Object.assign(failure, { cause: error.message })
+      const [zh, en] = installationFault.test(error.message)
+        ? ['服务器上的 LibreOffice 无法运行，暂不能转换该文件', 'The server’s LibreOffice does not run, so this file cannot be converted']
+        : ['文件转换失败，可能已损坏或设有密码', 'The file could not be converted. It may be damaged or have a password']
+      throw refuse('FILE_NOT_READABLE', zh, en, { cause: error.message })
     }),
   )
 }

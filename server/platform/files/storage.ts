@@ -43,6 +43,6 @@ const unavailableMessage = {
 
 /** BUSY, which is sent as 503 with Retry-After. @param cause goes to the log */
 export const storageUnavailableError = (cause: unknown): DomainError =>
-  Object.assign(new DomainError('BUSY', { retryAfter: 2, sentence: unavailableMessage }), { cause })
+  new DomainError('BUSY', { retryAfter: 2, sentence: unavailableMessage, cause })
 
 export const isStorageUnavailable = (error: unknown): boolean => error instanceof DomainError && error.sentence === unavailableMessage

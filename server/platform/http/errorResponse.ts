@@ -62,9 +62,7 @@ export function toDomainError(error: unknown): DomainError {
   const status = (error as { statusCode?: unknown } | null)?.statusCode
   if (typeof status === 'number' && status >= 400 && status < 500)
     return new DomainError(status === 414 ? 'BAD_ADDRESS' : 'BAD_REQUEST', { status })
-  const unexpected = new DomainError('UNEXPECTED')
-  unexpected.cause = error
-  return unexpected
+  return new DomainError('UNEXPECTED', { cause: error })
 }
 
 /** Like `toDomainError`, for an error that may come from reading the request's body. */

@@ -112,6 +112,15 @@ const standardErrors = {
   SIGN_IN_REFUSED: [401, '手机号、验证码或密码错误，请核对后重试。', 'Incorrect mobile number, code or password.'],
 } as const satisfies Record<string, readonly [number, string, string]>
 
+/** The `cause` is for the log. It is never sent to the client. */
+interface DomainErrorOptions extends ErrorOptions {
+  sentence?: LocalizedText
+  status?: number
+  fields?: FieldProblem[]
+  retryAfter?: number
+  keepsWrites?: boolean
+}
+
 /** An error a person can act on. `code` is stable; modules add their own messages through `sentence`. */
 export class DomainError extends Error {
   readonly code: string
@@ -123,11 +132,8 @@ export class DomainError extends Error {
   /** Commit despite the error: a rejected sign-in still counts as an attempt. */
   readonly keepsWrites: boolean
 
-  constructor(
-    code: string,
-    options: { sentence?: LocalizedText; status?: number; fields?: FieldProblem[]; retryAfter?: number; keepsWrites?: boolean } = {},
-  ) {
-    super(code)
+  constructor(code: string, options: DomainErrorOptions = {}) {
+    super(code, options)
     const entry: readonly [number, string, string] = (standardErrors as Record<string, readonly [number, string, string]>)[code] ?? [
       409,
       code,
@@ -158,8 +164,8 @@ export function tooLargeError(limitBytes: number): DomainError {
 }
 
 /** A validation error for one field, in both languages. */
-export const validationError = (code: string, path: string, zh: string, en: string): DomainError =>
-  new DomainError(code, { status: 400, sentence: { zh, en }, fields: [{ path, message: `${zh} / ${en}` }] })
+export const validationError = (code: string, path: string, zh: string, en: string, options?: ErrorOptions): DomainError =>
+  new DomainError(code, { ...options, status: 400, sentence: { zh, en }, fields: [{ path, message: `${zh} / ${en}` }] })
 
 /** Throws a validation error if there is a violation. @param field the body field to report, if its name differs */
 export function assertNoViolation(

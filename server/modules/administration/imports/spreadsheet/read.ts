@@ -65,7 +65,7 @@ export async function readWorkbook(content: Uint8Array, fileName: string, option
     else await readText(decodeText(bytes), fileName.replace(/\.\w+$/, ''), builder)
   } catch (error) {
     // The parsers report bad input with errors of many classes.
-    throw error instanceof DomainError ? error : Object.assign(damagedFile(), { cause: error })
+    throw error instanceof DomainError ? error : damagedFile({ cause: error })
   }
   const workbook = builder.finish()
   if (workbook.sheets.every((sheet) => sheet.rows.length === 0))

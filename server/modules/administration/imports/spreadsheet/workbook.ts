@@ -79,12 +79,14 @@ export const missingResult = '#NO_RESULT!'
 
 export { columnName }
 
-export const fileError = (zh: string, en: string): DomainError => validationError('INVALID', 'body.file', zh, en)
+export const fileError = (zh: string, en: string, options?: ErrorOptions): DomainError =>
+  validationError('INVALID', 'body.file', zh, en, options)
 
-export const damagedFile = (): DomainError =>
+export const damagedFile = (options?: ErrorOptions): DomainError =>
   fileError(
     '文件已损坏或格式不受支持。请用 Excel 或 WPS 打开，另存为 .xlsx 后重新上传。',
     'The file is damaged or in an unsupported format. Open it in Excel or WPS, save it as .xlsx and upload it again.',
+    options,
   )
 
 export const passwordProtected = (): DomainError =>

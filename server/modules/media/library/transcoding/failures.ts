@@ -40,7 +40,8 @@ const reasons = {
 } satisfies Record<string, LocalizedText>
 
 /** The error that ends a transcoding for good. The job stores its sentence on the asset. */
-export const refusal = (reason: keyof typeof reasons): DomainError => new DomainError('FILE_NOT_READABLE', { sentence: reasons[reason] })
+export const refusal = (reason: keyof typeof reasons, options?: ErrorOptions): DomainError =>
+  new DomainError('FILE_NOT_READABLE', { ...options, sentence: reasons[reason] })
 
 /** What FFmpeg prints if it is too old, was built without an encoder or a filter, or lacks a library. */
 const installationFault =
@@ -52,7 +53,7 @@ const installationFault =
  */
 export function programFailure({ isTimedOut, errors }: ProgramResult, fileFault: 'truncated' | 'unreadable'): DomainError {
   const reason = isTimedOut ? 'timedOut' : installationFault.test(errors) ? 'ffmpegUnusable' : fileFault
-  return Object.assign(refusal(reason), { cause: errors.trim().slice(-1000) })
+  return refusal(reason, { cause: errors.trim().slice(-1000) })
 }
 
 export const notToneMappedNotice: LocalizedText = {
