@@ -7,6 +7,7 @@ import { listFaultTasks } from './faults.ts'
 import { routes } from './routes.ts'
 
 export { listLinks } from './links.ts'
+export { inAppAuthorizationUrl } from './providers/wechat.ts'
 export { loadSettings as loadProviderSettings } from './settings.ts'
 
 const deleteExpired: Job = {

@@ -1,7 +1,7 @@
 /** Places a member's order with WeChat Pay: inside WeChat (JSAPI), in another browser of a phone (H5), or by QR code (NATIVE). */
 import type { startPayment } from '#contract/administration/payments'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { listLinks } from '#modules/administration/integrations'
+import { inAppAuthorizationUrl, listLinks } from '#modules/administration/integrations'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, domainError, insert, rateLimit, type RunInTransaction, type Services, sql } from '#platform'
 import { tradeNumberOf } from './booking.ts'
@@ -20,7 +20,7 @@ import {
 } from './refusals.ts'
 import { WechatPay } from './wechatPay/client.ts'
 import { asWechatPayError } from './wechatPay/errors.ts'
-import { buildAuthorizeUrl, findOpenid } from './wechatPay/oauth.ts'
+import { findOpenid } from './wechatPay/oauth.ts'
 
 type Input = BodyOf<typeof startPayment>
 type Result = ReturnsOf<typeof startPayment>
@@ -115,7 +115,8 @@ async function submitOrder(
   const pageUrl = `${services.origin()}${paymentPageOf(orderId)}`
   let { openid } = payer
   if (payer.oauthState !== undefined) {
-    if (authorization === undefined) return { authorizeUrl: buildAuthorizeUrl(merchant.appId, pageUrl, payer.oauthState) }
+    if (authorization === undefined)
+      return { authorizeUrl: inAppAuthorizationUrl({ clientId: merchant.appId }, pageUrl, { state: payer.oauthState }) }
     openid = await exchangeCode(services, checkout, authorization)
   }
   const order = {

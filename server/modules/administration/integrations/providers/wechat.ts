@@ -18,11 +18,15 @@ const errorCodes: ErrorCodes = {
 const api = ({ settings }: Connection, path: string, query?: Record<string, string>): URL =>
   buildUrl(settings.apiUrl || 'https://api.weixin.qq.com', path, query)
 
-/** The authorization page inside WeChat and 企业微信. */
-export const inAppAuthorizationUrl = ({ settings }: Connection, redirectUri: string, rest: Record<string, string>): string =>
+/** The authorization page inside WeChat and 企业微信. It returns the browser to `redirectUri` with `code` and `state`. */
+export const inAppAuthorizationUrl = (
+  { clientId, loginUrl }: { clientId: string; loginUrl?: string },
+  redirectUri: string,
+  rest: Record<string, string>,
+): string =>
   `${
-    buildUrl(settings.loginUrl || 'https://open.weixin.qq.com', '/connect/oauth2/authorize', {
-      appid: settings.clientId,
+    buildUrl(loginUrl || 'https://open.weixin.qq.com', '/connect/oauth2/authorize', {
+      appid: clientId,
       redirect_uri: redirectUri,
       response_type: 'code',
       scope: 'snsapi_base',
@@ -34,7 +38,7 @@ export const wechat: ChatProvider = {
   required: [],
   // WeChat publishes only a daily quota, of 100,000 messages or more.
   limits: { callsPerSecond: 100, recipientsPerCall: 1, recipientsPerMinute: Infinity, concurrentCalls: 16, hasMeteredCalls: false },
-  authorizationUrl: (connection, { redirectUri, state }) => inAppAuthorizationUrl(connection, redirectUri, { state }),
+  authorizationUrl: ({ settings }, { redirectUri, state }) => inAppAuthorizationUrl(settings, redirectUri, { state }),
   async identify(connection, _attempt, query) {
     const { clientId: appid, secret } = connection.settings
     const user = await callJson(connection, errorCodes, {

@@ -22,7 +22,7 @@ export const wecom: ChatProvider = {
   limits: { callsPerSecond: 50, recipientsPerCall: 200, recipientsPerMinute: Infinity, concurrentCalls: 8, hasMeteredCalls: false },
   authorizationUrl(connection, { redirectUri, state, inApp }) {
     const { clientId: appid, agentId: agentid, loginUrl } = connection.settings
-    if (inApp) return inAppAuthorizationUrl(connection, redirectUri, { state, agentid })
+    if (inApp) return inAppAuthorizationUrl(connection.settings, redirectUri, { state, agentid })
     const query = { login_type: 'CorpApp', appid, agentid, redirect_uri: redirectUri, state }
     return buildUrl(loginUrl || 'https://login.work.weixin.qq.com', '/wwlogin/sso/login', query).href
   },

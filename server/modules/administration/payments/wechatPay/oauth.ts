@@ -19,12 +19,6 @@ const busyErrors = new Set([-1, 45_009, 45_011])
 
 export const oauthBreakerKey = (appId: string): string => `wechat pay oauth ${appId}`
 
-/** The page that returns the browser to `redirectUri` with `code` and `state`. WeChat demands this order of the parameters. */
-export function buildAuthorizeUrl(appId: string, redirectUri: string, state: string): string {
-  const query = new URLSearchParams({ appid: appId, redirect_uri: redirectUri, response_type: 'code', scope: 'snsapi_base', state })
-  return `https://open.weixin.qq.com/connect/oauth2/authorize?${query}#wechat_redirect`
-}
-
 /** Exchanges a code. @returns undefined if the code is not valid, or belongs to a preview's dummy user @throws WechatPayError */
 export async function findOpenid(
   { appId, appSecret, oauthApiUrl }: OauthSettings,
