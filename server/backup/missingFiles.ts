@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import type pg from 'pg'
-import { canDecrypt, chunkedFolder, encryptedFolder, hasTable, recoveryFolder, type Secrets } from '#platform'
+import { canDecrypt, chunkedFolder, chunkedKeySql, encryptedFolder, hasTable, recoveryFolder, type Secrets } from '#platform'
 import type { Manifest } from './manifest.ts'
 
 interface CopiedFiles {
@@ -45,7 +45,7 @@ export async function listMissingFiles(client: pg.Client, backup: CopiedFiles, h
   const onDisk = backup.files.filter(({ path }) => !path.startsWith(`files/${recoveryFolder}/`))
   // The database may not be upgraded yet.
   const sealed = (await hasTable(client, 'platform.file_key'))
-    ? `(select key_sealed from platform.file_key where storage_key = '${chunkedFolder}/' || left(name, 2) || '/' || name)`
+    ? `(select key_sealed from platform.file_key where storage_key = ${chunkedKeySql('name')})`
     : 'null'
   const { rows } = await client.query<FileRow>(
     `select name, bytes, ${sealed} as sealed

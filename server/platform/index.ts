@@ -74,7 +74,15 @@ export { renderPdfPages } from './files/pdfPages.ts'
 export { openBucket } from './files/bucket.ts'
 export { encryptFile } from './files/encryption.ts'
 export { canDecrypt } from './files/chunkedEncryption.ts'
-export { chunkedFolder, encryptedFolder, fileSubfolders, recoveryFolder, storedFileKey, storedFilePath } from './files/layout.ts'
+export {
+  chunkedFolder,
+  chunkedKeySql,
+  encryptedFolder,
+  fileSubfolders,
+  recoveryFolder,
+  storedFileKey,
+  storedFilePath,
+} from './files/layout.ts'
 export { moveToBucket } from './files/moveToBucket.ts'
 export { discardKeys, keepKeys } from './files/pendingKeys.ts'
 export { isMissingContent, isStorageUnavailable, missingContentError } from './files/storage.ts'

@@ -16,7 +16,7 @@ import { type BlobKeys, type Copy, listCopies, readCopies } from './copies.ts'
 import { registerOrphansOnce } from './diskScan.ts'
 import { DiskStorage } from './diskStorage.ts'
 import { EncryptedStorage } from './encryptedStorage.ts'
-import { chunkedFolder, storedFileKey } from './layout.ts'
+import { chunkedFolder, chunkedKeySql, storedFileKey } from './layout.ts'
 import { findOfficeDownloadName } from './officeFormats.ts'
 import { removeDueKey, reserveKey, takeDueKeys } from './pendingKeys.ts'
 import type { S3Storage } from './s3Storage.ts'
@@ -205,7 +205,7 @@ export class Files {
     const { name, mediaType, ...blob } = await ctx.get(sql<BlobKeys & { name: string; mediaType: string }>`
       select hex as sha256, name, bytes, media_type,
         (select key_sealed from platform.blob b where b.sha256 = f.sha256) as legacy_key_sealed,
-        (select key_sealed from platform.file_key where storage_key = ${sql.lit(chunkedFolder)} || '/' || left(hex, 2) || '/' || hex)
+        (select key_sealed from platform.file_key where storage_key = ${sql.raw(chunkedKeySql('hex'))})
       from (select *, encode(sha256, 'hex') as hex from platform.file where ${condition}) f`)
     const copies = listCopies(this, blob)
     // Without a key, the file is still waiting for its conversion.

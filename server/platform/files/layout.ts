@@ -14,6 +14,9 @@ export const fileSubfolders = [...legacySubfolders, chunkedFolder, recoveryFolde
 /** The key of a file in the storage. @param sha256 the content's checksum in hex */
 export const storedFileKey = (sha256: string, subfolder = ''): string => posix.join(subfolder, sha256.slice(0, 2), sha256)
 
+/** SQL text for `storedFileKey` in `chunkedFolder`. @param sha256 an SQL expression, never input, for the checksum in hex */
+export const chunkedKeySql = (sha256: string): string => `'${chunkedFolder}/' || left(${sha256}, 2) || '/' || ${sha256}`
+
 /** The reverse of `storedFileKey`. @returns undefined for any other key */
 export function parseFileKey(key: string): { key: string; sha256: string; subfolder: string } | undefined {
   const sha256 = posix.basename(key)

@@ -7,7 +7,7 @@ import { canDecrypt } from './chunkedEncryption.ts'
 import { listChecksumFolders } from './diskScan.ts'
 import type { Files } from './files.ts'
 import { anonymousOwner, claimedFileOwner } from './owners.ts'
-import { chunkedFolder, encryptedFolder, parseFileKey, plainFolder, recoveryFolder, storedFileKey } from './layout.ts'
+import { chunkedFolder, chunkedKeySql, encryptedFolder, parseFileKey, plainFolder, recoveryFolder, storedFileKey } from './layout.ts'
 import { discardKeys, listReferencedKeys, reserveKey } from './pendingKeys.ts'
 import { isMissingContent, type Storage } from './storage.ts'
 
@@ -119,7 +119,7 @@ async function listMissingKeys(within: RunInTransaction, bucket: Storage, progre
           when f.account_id not in (${anonymousOwner}, ${claimedFileOwner}) then ''
           when b.key_sealed is null then ${plainFolder} else ${encryptedFolder} end as subfolder
         from platform.file f join platform.blob b using (sha256)
-          left join platform.file_key k on k.storage_key = ${chunkedFolder} || '/' || left(encode(sha256, 'hex'), 2) || '/' || encode(sha256, 'hex')
+          left join platform.file_key k on k.storage_key = ${sql.raw(chunkedKeySql("encode(sha256, 'hex')"))}
         where sha256 between ${first} and ${last}`),
     )
     await forEachInParallel(rows, async ({ sha256, subfolder }) => {
