@@ -1,7 +1,7 @@
 /** Closure erases the identity number that protected an account on new devices. The roster's number protects the member's next account. */
 import { type Context, onBehalfOf, type Services, sql } from '#platform'
 
-/** @param county the member's county. A closure by an earlier release is found through the first sign-in that was audited there. */
+/** @param county the member's county. A closure without an audit row of its own is found through the first sign-in that was audited there. */
 export async function hasClosedAccount(ctx: Context, memberId: string, county: string): Promise<boolean> {
   const closure = await ctx.find(sql`
     select from platform.audit a where a.county in ('000000', ${county}) and a.subject_id = ${memberId}

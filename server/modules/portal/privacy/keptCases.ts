@@ -26,7 +26,7 @@ export async function queueKeptCases(ctx: Context, { id, accountId, createdAt }:
   await ctx.query(sql`update privacy.request set has_queued_cases = true where id = ${id}`)
 }
 
-/** Queues the cases that the answer names, for a request that an earlier release or `reapplyErasures` completed. */
+/** Queues the cases that the answer names, for a request that was completed without queuing them, as by `reapplyErasures`. */
 async function queueFromOutcome(ctx: Context, keys: Keys, request: GrantedRequest & { outcome: ErasureOutcome }): Promise<void> {
   await queueKeptCases(ctx, request, await listCases(ctx, keys, isKeptCaseSql(request.outcome)))
 }
