@@ -165,10 +165,8 @@ export async function grantSinglePost(
   let unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', name unverified' } : { zh: '', en: '' }
   if (linksOtherName) unproven = { zh: `，该账号将关联党员${name}`, en: `, to be linked to the member ${name}` }
   // An account that matches the roster is saved first, so that the approval recognises the same person under another number.
-  if (subjectId !== null && !linksOtherName) {
-    await saveGrantee(ctx, services, grantee, phone)
-    if (role !== 'MEMBER') await ensureMemberPosts(ctx, services, accountId, subjectId, branch.id)
-  }
+  const matchesRoster = subjectId !== null && !linksOtherName
+  if (matchesRoster) await saveGrantee(ctx, services, grantee, phone)
   if (approve !== undefined) await approve({ accountId, name: grantee.name, remark: unproven })
   // A change of dates needs approval too: it can revive an ended post, or end one of the 三员.
   else if (
@@ -188,7 +186,7 @@ export async function grantSinglePost(
       concerns: await listOwnAccountIds(ctx, node, accountId),
     })
   }
-  await saveGrantee(ctx, services, grantee, phone)
+  if (!matchesRoster) await saveGrantee(ctx, services, grantee, phone)
   await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from, until })
   await requestStaffingCheck(ctx, node)
   if (role === 'BRANCH_SECRETARY') await updateVacancyNotice(ctx, node)
