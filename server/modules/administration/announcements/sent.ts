@@ -7,11 +7,12 @@ import { countReceipts } from './receipts.ts'
 import type { Announcement, Sent } from './rows.ts'
 
 type Page = ReturnsOf<typeof listSentAnnouncements>
+type Row = Omit<Page['items'][number], 'totals'> & Pick<Announcement, 'originalId' | 'audience'>
 
 /** Counting a province's signatures for every row would make the list slow. */
 const maxCountedInList = 5000
 
-const columns = sql`
+const columns = sql<Row>`
   a.id, a.original_id, a.audience, a.state, a.send_at, a.reached, a.withdrawal_reason, a.id <> a.original_id as is_forward,
   original.title, original.sender_name as issuer_name, original.due_on, original.corrections, original.allows_forwarding,
   exists (select from announcements.delivery d where d.announcement_id = a.id) as is_delivering`
@@ -34,7 +35,7 @@ export async function getSent(ctx: Context, id: string, canSendSms: boolean): Pr
 /** Lists the announcements and forwards of the caller's organisation, newest first. */
 export async function listSent(ctx: Context, query: QueryOf<typeof listSentAnnouncements>, canSendSms: boolean): Promise<Page> {
   const page = await listPage(ctx, query, {
-    columns: sql<Omit<Page['items'][number], 'totals'> & Pick<Announcement, 'originalId' | 'audience'>>`${columns}`,
+    columns,
     from: withOriginal,
     where: sql`a.organisation_id = ${ctx.post.node.id}`,
     filters: { state: sql`a.state` },

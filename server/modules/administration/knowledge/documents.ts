@@ -28,7 +28,7 @@ import {
 } from '#platform'
 import { canEditSql, canRestoreSql, isInForceSql, loadReadCondition, stateSql } from './access.ts'
 
-const columns = (ctx: Context): RawBuilder<unknown> => sql`
+const columns = (ctx: Context): RawBuilder<KnowledgeRow> => sql`
   d.id, d.kind, d.title, d.document_no, d.audience, d.effective_from, d.effective_until, d.version,
   ${placeName(sql`d.organisation_id`)} as issuer_name, ${stateSql} as state, ${canEditSql(ctx)} as can_edit`
 
@@ -115,7 +115,7 @@ export const listDocuments = async (
   query: QueryOf<typeof listKnowledgeDocuments>,
 ): Promise<ReturnsOf<typeof listKnowledgeDocuments>> =>
   listPage(ctx, query, {
-    columns: sql<KnowledgeRow>`${columns(ctx)}`,
+    columns: columns(ctx),
     from: sql`knowledge.document d`,
     where: sql`${await loadReadCondition(ctx, query.county)} or ${canEditSql(ctx)}`,
     filters: { kind: sql`d.kind`, state: stateSql },

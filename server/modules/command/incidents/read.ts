@@ -13,7 +13,7 @@ import { casualtiesSql, isSituationReport, latestUpdateSql, suggestLevel } from 
 import { figureConditions } from './statistics.ts'
 import { describeUnits } from './units.ts'
 
-const columns = sql`i.id, i.number, d.title, i.source, i.category, i.level, i.state, i.is_drill, i.area_code, ${incidentAreaName} as area_name,
+const columns = sql<contract.Incident>`i.id, i.number, d.title, i.source, i.category, i.level, i.state, i.is_drill, i.area_code, ${incidentAreaName} as area_name,
   i.command_area_code, ${areaName(sql`i.command_area_code`)} as command_area_name, ${placeName(sql`i.lead_unit_id`)} as lead_unit_name,
   i.repeats, i.received_at, i.due_at, i.closed_at, i.occurred_at, ${casualtiesSql} as casualties, ${latestUpdateSql} as latest_update`
 const tables = sql`incidents.incident i join incidents.description d on d.incident_id = i.id`
@@ -42,7 +42,7 @@ export async function listIncidents(
   const isByLevel = view === 'OPEN' || view === 'OVERDUE' || figure === 'open' || figure === 'overdue'
   const isInJurisdiction = jurisdiction === undefined ? sql`false` : withinArea(sql`i.area_code`, jurisdiction.code)
   return listPage(ctx, query, {
-    columns: sql<contract.Incident>`${columns}`,
+    columns,
     from: tables,
     where: sql`(i.unit_ids @> array[${ctx.post.node.id}::uuid] or ${isInJurisdiction}) and ${views[view]}`,
     filters: {

@@ -9,7 +9,7 @@ import { findRegister } from '#procedures/definitions'
 export type Entry = ReturnsOf<typeof contract.putEntry>
 type EntryWithHistory = ReturnsOf<typeof contract.getEntry>
 
-const columns = sql`e.id, e.organisation_id, ${placeName(sql`e.organisation_id`)} as "organisationName", e.answers, e.until_on as until, e.version`
+const columns = sql<Entry>`e.id, e.organisation_id, ${placeName(sql`e.organisation_id`)} as "organisationName", e.answers, e.until_on as until, e.version`
 
 export const listScopedEntries = (ctx: Context, node: Node, register: string, query: QueryOf<typeof contract.listEntries>) =>
   queryEntries(ctx, new Scope(node.path).covers(sql`e.path`), register, query)
@@ -44,7 +44,7 @@ async function queryEntries(ctx: Context, condition: RawBuilder<unknown>, regist
   )
   const [page, { total }] = await Promise.all([
     listPage(ctx, query, {
-      columns: sql<Entry>`${columns}`,
+      columns,
       from: sql`registers.entry e`,
       where,
       // The end day puts shifts in date order.

@@ -26,7 +26,9 @@ type Asset = ReturnsOf<typeof contract.getAsset>
 type AssetRow = ReturnsOf<typeof contract.listAssets>['items'][number]
 type Stored<T> = Omit<T, 'posterUrl'> & { hasPoster: boolean }
 
-const rowColumns = sql`a.id, a.organisation_id, ${placeName(sql`a.organisation_id`)} as organisation_name, a.title, a.file_name, a.kind, a.state,
+const rowColumns = sql<
+  Stored<AssetRow>
+>`a.id, a.organisation_id, ${placeName(sql`a.organisation_id`)} as organisation_name, a.title, a.file_name, a.kind, a.state,
   a.bytes, a.percent, a.failure, a.duration_seconds, a.licence_ends_on, ${isLockedSql} as is_locked, a.poster_file_id is not null as has_poster, a.created_at`
 
 const serialize = <Row extends Stored<AssetRow>>({ hasPoster, ...row }: Row, viewer: Viewer) => ({
@@ -43,7 +45,7 @@ export async function listAssets(
   viewer: Viewer,
 ): Promise<ReturnsOf<typeof contract.listAssets>> {
   const { items, next } = await listPage(ctx, query, {
-    columns: sql<Stored<AssetRow>>`${rowColumns}`,
+    columns: rowColumns,
     from: sql`library.asset a`,
     where: sql`a.organisation_id = ${node.id}`,
     filters: { kind: sql`a.kind`, state: sql`a.state` },

@@ -113,7 +113,7 @@ export const mayReadFilms = async (ctx: Context, ids: readonly string[]): Promis
   (await ctx.find(sql`select from ${films} where f.id = any(${ids}::uuid[]) and ${isReleasedToCaller(ctx)}`)) !== undefined
 
 type StoredFilm = Omit<FilmRow, 'kindName' | 'posterUrl' | 'releasedOn'> & { hasPoster: boolean; releasedAt: string }
-const filmColumns = sql`f.id, f.title, f.kind, f.synopsis, ${placeName(sql`f.organisation_id`)} as organisation_name, f.released_at, f.asset_id, f.source,
+const filmColumns = sql<StoredFilm>`f.id, f.title, f.kind, f.synopsis, ${placeName(sql`f.organisation_id`)} as organisation_name, f.released_at, f.asset_id, f.source,
   coalesce(a.duration_seconds, f.duration_seconds) as duration_seconds, a.poster_file_id is not null as has_poster`
 
 const serialize = ({ hasPoster, releasedAt, ...film }: StoredFilm, viewer: Viewer): FilmRow => ({
@@ -130,7 +130,7 @@ export async function listFilms(
   viewer: Viewer,
 ): Promise<ReturnsOf<typeof contract.listFilms>> {
   const { items, next } = await listPage(ctx, query, {
-    columns: sql<StoredFilm>`${filmColumns}`,
+    columns: filmColumns,
     from: films,
     where: sql`${isReleasedToCaller(ctx)} and ${isAround(query.county)}`,
     filters: { kind: sql`f.kind`, q: matches },

@@ -54,7 +54,7 @@ const statesByStatus: Record<Draft['status'], string[]> = {
 /** Groups the states of the `article` procedure. */
 export const statusOf = (state: string): Draft['status'] => articleStatuses.find((each) => statesByStatus[each].includes(state)) ?? 'CLOSED'
 
-const rowColumns = sql`a.id, a.organisation_id, a.state, a.revision, a.editor_name, a.updated_at, a.content ->> 'title' as title,
+const rowColumns = sql<Row>`a.id, a.organisation_id, a.state, a.revision, a.editor_name, a.updated_at, a.content ->> 'title' as title,
   a.content ->> 'audience' as audience, a.content ->> 'coverFileId' as cover_file_id, a.content ->> 'publishAt' as publish_at,
   a.content ->> 'channelId' as channel_id, ${ownChannelName(sql`a.content ->> 'channelId'`)} as channel_name`
 type Row = Omit<DraftRow, 'status' | 'state' | 'channel'> & { state: string; channelId: string; channelName: string | null }
@@ -75,7 +75,7 @@ export async function listDrafts(
   query: QueryOf<typeof contract.listDrafts>,
 ): Promise<ReturnsOf<typeof contract.listDrafts>> {
   const page = await listPage(ctx, query, {
-    columns: sql<Row>`${rowColumns}`,
+    columns: rowColumns,
     from: sql`news.article a`,
     where: sql`a.organisation_id = ${node.id}`,
     filters: { status: (status) => sql`a.state = any(${statesByStatus[status]}::text[])`, channelId: sql`a.content ->> 'channelId'` },

@@ -70,7 +70,7 @@ export async function listNewest(
   // A rare word needs the search index, and a common one the order of publication, so no plan suits all.
   if (q !== undefined) await ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
   const { items, next } = await listPage(ctx, query, {
-    columns: sql<ItemRow>`${itemColumns(words[0] === undefined ? {} : { summary: passageWith(words[0]) })}`,
+    columns: itemColumns(words[0] === undefined ? {} : { summary: passageWith(words[0]) }),
     from: sql`news.publication n`,
     where: sql`${isReadableAt(path)} and ${sql.join([sql`true`, ...words.map(containsWord)], sql` and `)} and n.id <> all(${exceptIds}::uuid[])
       and exists (select from news.placement p where p.item_id = n.id and ${isPlacedIn(counties)}

@@ -27,7 +27,7 @@ export function isReadable(ctx: Context): RawBuilder<boolean> {
 export const pathsDownTo = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1))
 
 /** SQL: the columns of an `ItemRow` from publication `n`. */
-export const itemColumns = ({ channelId = sql`n.channel_id`, summary = sql`n.summary` } = {}): RawBuilder<unknown> =>
+export const itemColumns = ({ channelId = sql`n.channel_id`, summary = sql`n.summary` } = {}): RawBuilder<ItemRow> =>
   sql`n.id, n.kind, n.revision, n.title, ${summary} as summary, n.thumbnail_id as cover_file_id, n.published_at,
     n.audience_path = '' as is_public, ${nameOf(sql`n.organisation_id`)} as organisation_name,
     ${channelId} as channel_id, ${ownChannelName(channelId)} as channel_name`
@@ -58,7 +58,7 @@ export async function listFavourites(
   query: QueryOf<typeof contract.listFavourites>,
 ): Promise<ReturnsOf<typeof contract.listFavourites>> {
   const { items, next } = await listPage(ctx, query, {
-    columns: sql<ItemRow>`${itemColumns()}`,
+    columns: itemColumns(),
     from: sql`news.favourite f join news.publication n on n.id = f.item_id`,
     where: sql`f.account_id = ${ctx.account.id} and ${isReadable(ctx)}`,
     filters: { itemId: sql`f.item_id` },

@@ -21,7 +21,7 @@ import { getChannel, ownChannelName, toChannel } from './channels.ts'
 type Submission = ReturnsOf<typeof contract.putSubmission>
 type Row = Omit<Submission, 'channel'> & { channelId: string; channelName: string | null }
 
-const columns = sql`s.id, s.article_id, n.title, ${nameOf(sql`s.organisation_id`)} as from_name, ${nameOf(sql`s.superior_id`)} as to_name,
+const columns = sql<Row>`s.id, s.article_id, n.title, ${nameOf(sql`s.organisation_id`)} as from_name, ${nameOf(sql`s.superior_id`)} as to_name,
   s.channel_id, ${ownChannelName(sql`s.channel_id`)} as channel_name, s.state, s.reason, s.submitted_at`
 const submissions = sql`news.submission s join news.publication n on n.id = s.article_id`
 
@@ -36,7 +36,7 @@ export async function listSubmissions(
   query: QueryOf<typeof contract.listSubmissions>,
 ): Promise<ReturnsOf<typeof contract.listSubmissions>> {
   const page = await listPage(ctx, query, {
-    columns: sql<Row>`${columns}`,
+    columns,
     from: submissions,
     where: sql`${query.direction === 'sent' ? sql`s.organisation_id` : sql`s.superior_id`} = ${node.id}`,
     filters: { state: sql`s.state` },

@@ -38,7 +38,7 @@ interface Row extends Omit<Participation, 'homeName' | 'dispute'> {
   answeredAt: string | null
 }
 
-const columns = sql`p.id, p.member_id, p.name, p.organisation_id as "homeId", p.host_id, p.host_name,
+const columns = sql<Row>`p.id, p.member_id, p.name, p.organisation_id as "homeId", p.host_id, p.host_name,
   p.gathering_id, p.title, p.kinds, p.on_day as "on", p.attendance, p.recorded_by as "recordedByName", p.dispute,
   p.disputed_at, p.outcome, p.answer, p.answered_by, p.answered_at`
 
@@ -81,7 +81,7 @@ export async function listParticipationsInScope(
 ): Promise<{ items: Participation[]; next: string | null }> {
   const scope = new Scope(node.path)
   const { items, next } = await listPage(ctx, query, {
-    columns: sql<Row>`${columns}`,
+    columns,
     from: sql`floating.participation p`,
     where: sql`(${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)}) and ${withinYear(query.year)}
       and ${query.disputed === 'true' ? sql`p.dispute is not null and p.outcome is null` : sql`true`}`,

@@ -21,7 +21,7 @@ export const latestRevisions = sql`questionbank.question q join questionbank.rev
 export const isPracticeFor = (path: string): RawBuilder<boolean> =>
   sql<boolean>`(q.usage = 'PRACTICE' and q.organisation_id in (${selectOwnAndSuperiorIds(path)}))`
 
-const columns = sql`q.id, q.organisation_id, ${nameOf(sql`q.organisation_id`)} as organisation_name, q.usage, q.topic, q.is_retired,
+const columns = sql<Row>`q.id, q.organisation_id, ${nameOf(sql`q.organisation_id`)} as organisation_name, q.usage, q.topic, q.is_retired,
   q.version, q.position, r.content`
 const serialize = ({ content, position: _position, ...row }: Row): contract.BankQuestion => ({ ...row, ...content })
 
@@ -33,7 +33,7 @@ export async function listQuestions(ctx: Context, node: Node, query: QueryOf<typ
   const isVisible = sql`q.organisation_id in (${selectOwnAndSuperiorIds(node.path)}) and (q.organisation_id = ${node.id} or q.usage = 'PRACTICE')`
   const [page, counts] = await Promise.all([
     listPage(ctx, query, {
-      columns: sql<Row>`${columns}`,
+      columns,
       from: latestRevisions,
       where: sql`${isVisible} and q.is_retired = ${query.retired !== undefined}`,
       filters: { type: sql`q.type`, usage: sql`q.usage`, topic: sql`q.topic` },

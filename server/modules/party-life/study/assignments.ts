@@ -25,7 +25,7 @@ import { selectSeats } from './seats.ts'
 type Assignment = contract.Assignment
 type Completions = ReturnsOf<typeof contract.listCompletions>
 
-const columns = sql`a.id, a.organisation_id, ${nameOf(sql`a.organisation_id`)} as organisation_name, a.title, a.audience, a.due_on, a.is_ended,
+const columns = sql<Assignment>`a.id, a.organisation_id, ${nameOf(sql`a.organisation_id`)} as organisation_name, a.title, a.audience, a.due_on, a.is_ended,
   a.version, (select coalesce(jsonb_agg(jsonb_build_object('packId', p.id, 'title', p.title, 'minutes', p.minutes) order by array_position(a.pack_ids, p.id)), '[]')
     from study.pack p where p.id = any(a.pack_ids) and p.withdrawn_at is null and coalesce(p.expires_on, 'infinity') >= platform.today()) as courses`
 
@@ -66,7 +66,7 @@ export const listAssignments = (
   query: QueryOf<typeof contract.listAssignments>,
 ): Promise<ReturnsOf<typeof contract.listAssignments>> =>
   listPage(ctx, query, {
-    columns: sql<Assignment>`${columns}`,
+    columns,
     from: sql`study.assignment a`,
     where: sql`a.organisation_id in (${selectOwnAndSuperiorIds(node.path)}) and (a.organisation_id = ${node.id} or not a.is_ended)`,
     order: newestFirst(sql`a.created_at`, sql`a.id`),

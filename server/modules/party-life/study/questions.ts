@@ -22,7 +22,7 @@ type QuestionView = z.output<typeof Question>
 type QuestionRow = Omit<QuestionView, 'version'>
 type StoredQuestion = QuestionRow & { organisationId: string; memberId: string }
 
-const columns = sql`q.id, q.pack_id, q.about, q.text, q.by_name, q.asked_at, q.answer, q.answered_by, q.answered_at`
+const columns = sql<QuestionRow>`q.id, q.pack_id, q.about, q.text, q.by_name, q.asked_at, q.answer, q.answered_by, q.answered_at`
 
 const findQuestion = (ctx: Context, node: Node, id: string) =>
   ctx.find(sql<StoredQuestion>`
@@ -94,7 +94,7 @@ export async function answerQuestion(ctx: Context, node: Node, id: string, text:
 /** Questions to this branch, the newest first. */
 export async function listBranchQuestions(ctx: Context, node: Node, query: QueryOf<typeof listQuestions>) {
   const page = await listPage(ctx, query, {
-    columns: sql<QuestionRow>`${columns}`,
+    columns,
     from: sql`study.question q`,
     where: sql`q.county = ${node.county} and q.organisation_id = ${node.id}`,
     order: newestFirst(sql`q.asked_at`, sql`q.id`),
