@@ -1,10 +1,10 @@
 /** Incidents (事件): one queue for all sources, with dispatch, field updates and a timeline. */
 import { z } from 'zod'
-import { coordinateSystems } from '../directory/maps.ts'
 import { operation } from '../operation.ts'
 import { AreaCode, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, text } from '../schemas.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Alarm, incidentLevels } from './alarms.ts'
+import { CasualtyCounts, incidentFields, Spot } from './incidentFields.ts'
 import {
   assignmentStates,
   type CommandStepKind,
@@ -20,15 +20,7 @@ import {
 import { commandAccess, NamedArea } from './jurisdictions.ts'
 
 export * from './incidentTerms.ts'
-
-const Spot = z.tuple([
-  z.number().min(-180).max(180),
-  z.number().refine((latitude) => Math.abs(latitude) <= 90, '请先写经度，再写纬度 / give the longitude first'),
-])
-
-const people = z.int().min(0).max(999_999).optional()
-/** Totals so far for the whole incident. A count that is left out keeps its last reported value. */
-const CasualtyCounts = z.strictObject({ dead: people, missing: people, injured: people, trapped: people })
+export * from './partnerAlerts.ts'
 
 export const Incident = z.object({
   id: Id,
@@ -203,21 +195,6 @@ export const getIncident = operation({
   fails: ['NOT_FOUND'],
 })
 
-const incidentFields = {
-  title: line(80),
-  description: text(4000).default(''),
-  category: z.enum(incidentCategories).default('OTHER'),
-  level: z.enum(incidentLevels).default('ROUTINE'),
-  address: text(200).default(''),
-  /** [longitude, latitude] in degrees. */
-  spot: Spot.optional(),
-  coordinateSystem: z.enum(coordinateSystems).default('CGCS2000'),
-  contact: text(100).default(''),
-  isDrill: z.boolean().default(false),
-  occurredAt: Moment.optional(),
-  casualties: CasualtyCounts.optional(),
-}
-
 export const putIncident = operation({
   id: 'incidents.putIncident',
   method: 'PUT',
@@ -380,41 +357,6 @@ export const getCommandDesk = operation({
     areas: z.array(NamedArea.extend({ open: z.int(), office: DispatchUnit.nullable() })),
   }),
   fails: ['KIND_NOT_APPLICABLE'],
-})
-
-const alertParams = z.strictObject({
-  alertId: z.string().regex(/^[\w.:-]{1,100}$/, '编号最多 100 位字母、数字或 . : - _ / up to 100 letters, digits and . : - _'),
-})
-const AlertReceipt = z.object({ incidentId: Id, number: z.string(), state: z.enum(incidentStates) })
-
-export const putAlert = operation({
-  id: 'incidents.putAlert',
-  method: 'PUT',
-  path: '/partner/alerts/:alertId',
-  summary: { zh: '对接系统推送预警或紧急工单', en: 'Send a warning or an urgent ticket from a partner system' },
-  access: { secret: true },
-  params: alertParams,
-  body: z.strictObject({
-    ...incidentFields,
-    areaCode: AreaCode,
-    /** Alerts with one key join one open incident. By default, the same area, category, title and address count as one. */
-    dedupKey: line(200).optional(),
-    /** The sender has lifted the warning. This is noted and announced; only the command centre closes an incident. */
-    isCleared: z.boolean().default(false),
-  }),
-  returns: AlertReceipt,
-  fails: ['KEY_REFUSED', 'NOT_FOUND', 'TOO_MANY_ATTEMPTS'],
-})
-
-export const getAlert = operation({
-  id: 'incidents.getAlert',
-  method: 'GET',
-  path: '/partner/alerts/:alertId',
-  summary: { zh: '对接系统查询事件进展', en: 'Get the state of an alert’s incident' },
-  access: { secret: true },
-  params: alertParams,
-  returns: AlertReceipt,
-  fails: ['KEY_REFUSED', 'NOT_FOUND'],
 })
 
 export const apiTag = { name: 'incidents', description: '事件调度、预案和督办 / Incidents, response plans and instructions' }
