@@ -257,6 +257,19 @@ test('a head sees that a subordinate office has an internal case, but not its co
   expect(items.map(({ name, said }) => [name, said])).toEqual([['', {}]])
 })
 
+test('the migration removes the stored counter of overdue reports', async () => {
+  const upgrade = await readFile(new URL('migrations/009_overdue_reports.sql', import.meta.url), 'utf8')
+  await testApp.inside(async (ctx) => {
+    await ctx.query(sql`update overview.own set numbers = numbers || '{"reports.late": 1}' where numbers ? 'reports.open'`)
+    await ctx.query(sql`
+      insert into overview.rollup (county, organisation_id, period, measure, value)
+      select county, organisation_id, period, 'reports.late', 1 from overview.rollup where measure = 'reports.open'`)
+  })
+  expect(await drift()).not.toEqual([])
+  for (const statement of upgrade.trim().split(';\n')) await testApp.inside((ctx) => ctx.query(sql.raw(statement)))
+  expect(await drift()).toEqual([])
+})
+
 test('the migration backfills case and report counters without logging drift', async () => {
   const before = await getBoard(desks.governor)
   const upgrade = await readFile(new URL('migrations/006_by_procedure.sql', import.meta.url), 'utf8')

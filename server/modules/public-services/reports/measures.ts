@@ -16,26 +16,15 @@ const { received, repeated } = countConditions(new Date(0))
 export const isDueBy = (moment: Date | string): RawBuilder<unknown> =>
   sql`r.is_open and r.holder_id is not null and r.due_at < ${moment}::timestamptz`
 
-/**
- * SQL condition: a job has flagged the case of `r` as late. Stored counters change only on events, so this one lags behind the clock.
- * Pages and warning rules use `countOverdueReports`.
- */
-const isFlaggedLate = sql`r.is_open and r.holder_id is not null and (select k.late from cases.case k where k.county = r.county and k.id = r.id)`
+/** The SQL condition on report `r` for each stored measure. Counters change only on events, so overdue reports are counted when read. */
+const currentMeasures = { open: sql`r.is_open` }
+const monthlyMeasures = { received, repeated }
 
-/** The SQL condition on report `r` for each measure. */
-const conditions = (isOverdue: RawBuilder<unknown>): Record<ReportMeasure, RawBuilder<unknown>> => ({
-  received,
-  repeated,
-  open: sql`r.is_open`,
-  late: isOverdue,
-})
-
-const currentMeasures = ['open', 'late'] as const
-const monthlyMeasures = ['received', 'repeated'] as const
+type Conditions = Partial<Record<ReportMeasure, RawBuilder<unknown>>>
 
 /** Builds an SQL join with one row `m` for each of these measures that counts `r`. */
-const joinMeasures = (names: readonly ReportMeasure[], isOverdue = isFlaggedLate) => sql`
-  join lateral (values ${sql.join(names.map((name) => sql`(${sql.lit(`reports.${name}`)}, ${conditions(isOverdue)[name]})`))}) m(measure, holds) on m.holds`
+const joinMeasures = (conditions: Conditions) => sql`
+  join lateral (values ${sql.join(Object.entries(conditions).map(([name, holds]) => sql`(${sql.lit(`reports.${name}`)}, ${holds})`))}) m(measure, holds) on m.holds`
 
 const isStation = sql`g.kind in ('STATION', 'SERVICE_CENTRE')`
 
@@ -83,13 +72,13 @@ export async function countVisibleReports(
   period?: { from: string; until: string },
 ): Promise<Record<string, number>> {
   const visible = sql`r.county = ${node.county} and ${await isVisibleTo(ctx, node)}`
-  const part = (names: readonly ReportMeasure[], among: RawBuilder<unknown>) =>
-    sql`select m.measure, count(*)::int as value from reports.report r ${joinMeasures(names, isDueBy(ctx.now))} where ${visible} and ${among} group by 1`
+  const part = (conditions: Conditions, among: RawBuilder<unknown>) =>
+    sql`select m.measure, count(*)::int as value from reports.report r ${joinMeasures(conditions)} where ${visible} and ${among} group by 1`
   const rows = await ctx.query(
     sql<{
       measure: string
       value: number
-    }>`${part(currentMeasures, sql`r.is_open and ${isInArea(sql`r.area_code`, `${node.county}000000`)}`)} union all ${part(monthlyMeasures, isOfMonth(ctx, period?.until, period?.from))}`,
+    }>`${part({ ...currentMeasures, late: isDueBy(ctx.now) }, sql`r.is_open and ${isInArea(sql`r.area_code`, `${node.county}000000`)}`)} union all ${part(monthlyMeasures, isOfMonth(ctx, period?.until, period?.from))}`,
   )
   return Object.fromEntries(rows.map(({ measure, value }) => [measure, value]))
 }
