@@ -77,3 +77,15 @@ test('every CSS variable is both defined and used', () => {
   expect([...used].filter((name) => !set.has(name))).toEqual([])
   expect([...set].filter((name) => !used.has(name) && !tokensCss().includes(`${name}:`))).toEqual([])
 })
+
+test('the console never draws the focus or a link in red, which would look like an error', () => {
+  const red = styles
+    .filter(([file]) => /^(console|intranet|shared)\b/.test(file))
+    .flatMap(([file, text]) =>
+      [...text.matchAll(/([^{}]+)\{([^{}]*)\}/g)]
+        .filter(([, selector = '']) => /:focus|(\.link|\ssummary|\sa)\s*(,|$)/.test(selector))
+        .filter(([, , declarations = '']) => /var\(--(accent|brand|bad)\)/.test(declarations))
+        .map(([, selector = '']) => `${file} ${selector.trim()}`),
+    )
+  expect(red).toEqual([])
+})

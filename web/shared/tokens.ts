@@ -14,7 +14,7 @@ export const light = {
   ink3: '#626a76',
   /** Decoration on `brand`. */
   gold: '#ffe2a3',
-  /** Public services and links. */
+  /** Public services, links and the focus. */
   service: '#1a66cc',
   serviceSoft: '#eaf2fd',
   ok: '#23763f',

@@ -13,6 +13,8 @@ const nonce = document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?
 const borderColours: Record<Theme, string> = { light: '#878e99', dark: '#6b7380' }
 
 function themeOf(name: Theme, largeText: boolean, colours: Colours): ThemeConfig {
+  // The brand colour is red, so a focused field in that colour would look like an error.
+  const field = { activeBorderColor: colours.service, hoverBorderColor: colours.service }
   return {
     algorithm: name === 'dark' ? antd.darkAlgorithm : antd.defaultAlgorithm,
     token: {
@@ -22,9 +24,13 @@ function themeOf(name: Theme, largeText: boolean, colours: Colours): ThemeConfig
       colorPrimaryHover: colours.accent,
       colorPrimaryActive: colours.accent,
       colorPrimaryBg: colours.accentSoft,
+      // The focus ring of buttons, and the halo of a focused field.
+      colorPrimaryBorder: colours.service,
+      controlOutline: `${colours.service}33`,
       colorInfo: colours.service,
       colorLink: colours.service,
       colorLinkHover: colours.service,
+      colorLinkActive: colours.service,
       colorTextLightSolid: colours.accentInk,
       colorSuccess: colours.ok,
       colorWarning: colours.wait,
@@ -58,6 +64,9 @@ function themeOf(name: Theme, largeText: boolean, colours: Colours): ThemeConfig
       motionDurationSlow: '0.16s',
     },
     components: {
+      Input: field,
+      InputNumber: field,
+      Select: field,
       Menu: {
         itemHeight: largeText ? 46 : 38,
         itemMarginBlock: 2,
