@@ -186,7 +186,7 @@ describe('in current Chromium', () => {
     })
     await show(page, `/o/${county}/year-end`, '.year-end tr:has-text("合计")')
     await expectPrintout('console/ui/list/PrintListButton.tsx', button(page), { has: ['年终工作', '金水河', '合计'] })
-    const figure = await show(page, '/subjects', '.figure-tiles > *')
+    const figure = await show(page, '/subjects', '.key-figures > *')
     await expectPrintout('console/data/analytics/SubjectsPage.tsx', button(page), {
       has: [(await figure.innerText()).split('\n')[0] ?? '', '金水河'],
     })

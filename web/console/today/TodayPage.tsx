@@ -17,6 +17,7 @@ import { innerRoles } from '#contract/roles'
 import { UpcomingGatherings } from './UpcomingGatherings.tsx'
 import { OwnDuties } from './OwnDuties.tsx'
 import { TaskSection } from './TaskSection.tsx'
+import '../portal/overview/overview.css'
 import './today.css'
 import '../party-life/duties/translations.ts'
 

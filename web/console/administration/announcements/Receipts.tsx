@@ -1,4 +1,4 @@
-import { Button, Segmented, Statistic } from 'antd'
+import { Button, Segmented } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { listAnnouncementReceipts, receiptStates, remindAnnouncementRecipients } from '#contract/administration/announcements'
 import type { ReturnsOf } from '#contract/operation'
@@ -8,6 +8,7 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { OrganisationField } from '../../ui/field/OrganisationField.tsx'
+import { KeyFigures } from '../../ui/KeyFigures.tsx'
 import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
@@ -57,12 +58,14 @@ export function Receipts({ sent: { id, title, totals, isDelivering, withdrawalRe
   return (
     <section className="card">
       <h2>{t('announcements.receipts.of', { title })}</h2>
-      <div className="announcement-totals">
-        <Statistic title={t('announcements.receipts.total')} value={totals.total} />
-        <Statistic title={t(receiptStates.words.SIGNED)} value={totals.signed} />
-        <Statistic title={t(receiptStates.words.PENDING)} value={totals.pending} />
-        <Statistic title={t(receiptStates.words.UNSTAFFED)} value={totals.unstaffed} />
-      </div>
+      <KeyFigures
+        figures={[
+          { title: t('announcements.receipts.total'), value: totals.total },
+          { title: t(receiptStates.words.SIGNED), value: totals.signed },
+          { title: t(receiptStates.words.PENDING), value: totals.pending },
+          { title: t(receiptStates.words.UNSTAFFED), value: totals.unstaffed },
+        ]}
+      />
       <div className="toolbar">
         <Segmented<View>
           aria-label={t('announcements.state')}

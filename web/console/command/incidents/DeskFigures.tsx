@@ -4,7 +4,7 @@ import { type getCommandDesk, incidentFigurePath } from '#contract/command/incid
 import type { ReturnsOf } from '#contract/operation'
 import '../../../shared/command/incidents/translations.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { KeyFigures } from '../../portal/overview/KeyFigures.tsx'
+import { KeyFigures } from '../../ui/KeyFigures.tsx'
 
 /** The cards of incidents, on the duty desk and on a duty office's workbench. */
 export function DeskFigures({ figures, area }: Pick<ReturnsOf<typeof getCommandDesk>, 'figures' | 'area'>): ReactElement {

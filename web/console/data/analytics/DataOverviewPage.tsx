@@ -1,5 +1,4 @@
 /** 数据总览, the first page of the data centre: totals with their trends, the user's pinned analyses, member structure and data quality. */
-import { Card } from 'antd'
 import type { ReactElement } from 'react'
 import { Link, useLocation } from 'wouter'
 import { listAnalyses, listCatalogue, type Model, type SubjectInfo } from '#contract/data/analytics'
@@ -12,6 +11,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Panel } from '../../portal/overview/panels.tsx'
+import { FigureCard, KeyFigures } from '../../ui/KeyFigures.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { pathTo } from '../../ui/urls.ts'
@@ -32,13 +32,13 @@ function Overview({ model: { subjects } }: { model: Model }): ReactElement {
   return (
     <div className="page overview">
       <AskBox onAsk={(ask) => navigate(`/analysis?${new URLSearchParams({ ask }).toString()}`)} />
-      <div className="figure-tiles" role="group" aria-label={t('analytics.keyFigures')}>
+      <KeyFigures isWide label={t('analytics.keyFigures')}>
         {subjects
           .filter(({ isSecondary }) => !isSecondary)
           .map((subject) => (
             <SubjectTile key={subject.key} subject={subject} />
           ))}
-      </div>
+      </KeyFigures>
       {pinned.length > 0 && (
         <section className="unframed" aria-label={t('analytics.myDashboard')}>
           <div className="overview-columns">
@@ -76,10 +76,9 @@ function SubjectTile({ subject: { key, label, isStock, dashboard } }: { subject:
   const { data: answer } = request
   if (answer === undefined)
     return (
-      <Card size="small" className="figure-tile">
-        <span className="quiet">{t(label)}</span>
+      <FigureCard title={t(label)} value={null}>
         <AnswerBoundary request={request}>{() => null}</AnswerBoundary>
-      </Card>
+      </FigureCard>
     )
   const { series, isLastRunning = false } = toChartData(answer, 'LINE', 'zh')
   return (

@@ -1,8 +1,8 @@
-import { Card } from 'antd'
 import { type ReactElement, type ReactNode, useState } from 'react'
 import { formatFigure, unitOf } from '#contract/data/figures'
 import type { Answer, Question } from '#contract/data/question'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { FigureCard } from '../../ui/KeyFigures.tsx'
 import { Changes } from './Changes.tsx'
 import { FigureDialog } from './FigureDialog.tsx'
 
@@ -23,19 +23,18 @@ export function FigureTile({ question, answer, metric: index, children }: Figure
   const figure = answer.isEmpty || answer.isPeriodEmpty ? { value: null } : total?.figures[index]
   if (metric === undefined || total === undefined || figure === undefined) return null
   return (
-    <Card size="small" className="figure-tile">
-      <button type="button" onClick={() => setOpen(true)}>
-        <span className="quiet">{t(metric.label)}</span>
-        <span className="figure-value">
-          <b data-none={figure.value === null ? '' : undefined}>{formatFigure(figure, metric, language)}</b>{' '}
-          {figure.value !== null && unitOf(metric, language)}
-        </span>
-      </button>
+    <FigureCard
+      title={t(metric.label)}
+      value={formatFigure(figure, metric, language)}
+      isEmpty={figure.value === null && !('isHidden' in figure)}
+      unit={figure.value === null ? '' : unitOf(metric, language)}
+      onClick={() => setOpen(true)}
+    >
       <Changes figure={figure} metric={metric} compare={answer.compare} />
       {children}
       {isOpen && (
         <FigureDialog question={question} answer={answer} cell={{ keys: total.keys, metric: index }} onClose={() => setOpen(false)} />
       )}
-    </Card>
+    </FigureCard>
   )
 }

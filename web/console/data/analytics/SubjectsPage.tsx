@@ -12,6 +12,7 @@ import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { printView } from '../../../shared/print.ts'
 import { useToday } from '../../ui/field/today.ts'
+import { KeyFigures } from '../../ui/KeyFigures.tsx'
 import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { AnswerBoundary } from './AnswerBoundary.tsx'
@@ -66,11 +67,11 @@ function Dashboard({ subject: { key, isStock, metrics: all, dashboard } }: { sub
         {(answer) => (
           <>
             {answer.isScopeReplaced && <p className="note">{t('analytics.scopeReplaced', { name: placeName(answer.trail[0]?.name) })}</p>}
-            <div className="figure-tiles" role="group" aria-label={t('analytics.keyFigures')}>
+            <KeyFigures isWide label={t('analytics.keyFigures')}>
               {answer.metrics.map((metric, n) => (
                 <FigureTile key={metric.key} question={totals} answer={answer} metric={n} />
               ))}
-            </div>
+            </KeyFigures>
             <div className="overview-columns">
               <AnswerCard
                 title={t('analytics.trendOf', { name })}

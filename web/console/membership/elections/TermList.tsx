@@ -5,16 +5,15 @@ import type { ReturnsOf } from '#contract/operation'
 import { formatDate } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { formatCount } from '../../../shared/portal/overview/figures.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { OrganisationPane } from '../../portal/overview/OrganisationTreeTable.tsx'
+import { KeyFigures } from '../../ui/KeyFigures.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import '../../portal/overview/translations.ts'
-import './terms.css'
 
 type Row = ReturnsOf<typeof listTerms>['items'][number]
 
@@ -59,13 +58,14 @@ export function TermList({ organisationId }: { organisationId: string }): ReactE
       columns={columns}
       idOf={idOf}
       above={
-        <div className="term-totals">
-          {termViews.map((each) => (
-            <button key={each} type="button" aria-pressed={each === view} onClick={() => filters.address.set({ terms: each })}>
-              {t(termViews.words[each])} <b>{totals ? formatCount(totals[each]) : '—'}</b>
-            </button>
-          ))}
-        </div>
+        <KeyFigures
+          figures={termViews.map((each) => ({
+            title: t(termViews.words[each]),
+            value: totals?.[each] ?? null,
+            isPressed: each === view,
+            onClick: () => filters.address.set({ terms: each }),
+          }))}
+        />
       }
       panes={{
         open: (id) => {

@@ -3,7 +3,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { dutyGroups, dutyStates } from '#contract/party-life/duties'
 import type { countDuties } from '#contract/party-life/supervision'
 import { useT } from '../../../shared/i18n.ts'
-import './duties.css'
+import { KeyFigures } from '../../ui/KeyFigures.tsx'
 
 type Counts = ReturnsOf<typeof countDuties>['items']
 
@@ -35,18 +35,12 @@ export function DutySummary({ counts, periodLabel, chosen, onChoose }: DutySumma
     MISSED: t('console.duties.ofWhichMissed'),
     ...(sumCounts(counts ?? [], 'EXEMPT') > 0 && { EXEMPT: t(dutyStates.words.EXEMPT) }),
   }
-  return (
-    <ul className="duty-totals" aria-label={t('console.duties.summary')}>
-      {Object.entries(labels).map(([state, label]) => (
-        <li key={state}>
-          <button type="button" aria-pressed={chosen === state} onClick={() => onChoose(chosen === state ? undefined : state)}>
-            <span>{label}</span>
-            <span>
-              <b>{counts ? sumCounts(counts, state).toLocaleString('en') : '—'}</b> {t('console.duties.unitOfCount')}
-            </span>
-          </button>
-        </li>
-      ))}
-    </ul>
-  )
+  const figures = Object.entries(labels).map(([state, title]) => ({
+    title,
+    value: counts ? sumCounts(counts, state) : null,
+    unit: t('console.duties.unitOfCount'),
+    isPressed: chosen === state,
+    onClick: () => onChoose(chosen === state ? undefined : state),
+  }))
+  return <KeyFigures label={t('console.duties.summary')} figures={figures} />
 }

@@ -12,6 +12,7 @@ import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import { dutyTones } from './dutyTones.ts'
 import { type OrganisationToHelp, SecretaryPhone } from './SecretaryPhone.tsx'
+import './duties.css'
 
 export type Duty = z.output<typeof Shape>
 

@@ -16,8 +16,8 @@ import { endOfMonth } from '#rules'
 import { formatMonthDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatCount, formatPercent, type Overview, seriesOf } from '../../../shared/portal/overview/figures.ts'
+import { type KeyFigure, KeyFigures } from '../../ui/KeyFigures.tsx'
 import { pathTo } from '../../ui/urls.ts'
-import { type KeyFigure, KeyFigures } from './KeyFigures.tsx'
 import { TrendPanel } from './panels.tsx'
 
 const percent = (share: Share) => (share === null ? null : formatPercent(share.value))

@@ -5,6 +5,7 @@ import { formatPeriod } from '#contract/data/figures'
 import { type Trend, TrendChart } from '../../../shared/chart/TrendChart.tsx'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatCount } from '../../../shared/portal/overview/figures.ts'
+import './overview.css'
 
 export function Panel({ title, note, children }: { title: string; note?: string; children: ReactNode }) {
   return (

@@ -6,7 +6,7 @@ import { caseMeasures, reportMeasures, type residentSystem } from '#contract/por
 import type { getGovernance } from '#contract/portal/overview'
 import type { Words } from '#contract/vocabulary'
 import type { useT } from '../../../shared/i18n.ts'
-import type { KeyFigure } from './KeyFigures.tsx'
+import type { KeyFigure } from '../../ui/KeyFigures.tsx'
 
 export type Governance = ReturnsOf<typeof getGovernance>
 

@@ -6,6 +6,7 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatPercent } from '../../../shared/portal/overview/figures.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useToday } from '../../ui/field/today.ts'
+import { FigureCard, KeyFigures } from '../../ui/KeyFigures.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { placeColumn, PlaceBreadcrumbs, type ViewProps } from './Places.tsx'
@@ -37,31 +38,32 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
       {({ trail, all, below }) => (
         <div className="stack">
           <PlaceBreadcrumbs trail={trail} hrefOf={hrefOf} />
-          <ul className="rating-figures">
-            <li className="card">
-              {t('ratings.satisfaction')}
-              <b>{formatSatisfaction(all)}</b>
-              <p>{all.given === null ? hiddenReason : t('ratings.satisfiedOf', { n: all.given.satisfied, of: all.given.rated })}</p>
+          <KeyFigures>
+            <FigureCard
+              title={t('ratings.satisfaction')}
+              value={formatSatisfaction(all)}
+              note={all.given === null ? hiddenReason : t('ratings.satisfiedOf', { n: all.given.satisfied, of: all.given.rated })}
+            >
               <small>{t('ratings.satisfactionMeans')}</small>
-            </li>
-            <li className="card">
-              {t('ratings.response')}
-              <b>{formatResponseRate(all)}</b>
-              <p>{t('ratings.ratedOf', { n: all.given === null ? '—' : all.given.rated + all.excluded, of: all.closed })}</p>
+            </FigureCard>
+            <FigureCard
+              title={t('ratings.response')}
+              value={formatResponseRate(all)}
+              note={t('ratings.ratedOf', { n: all.given === null ? '—' : all.given.rated + all.excluded, of: all.closed })}
+            >
               <small>{t('ratings.responseMeans')}</small>
-            </li>
-            <li className="card">
-              {t('ratings.excluded')}
-              <b>{all.excluded}</b>
+            </FigureCard>
+            <FigureCard title={t('ratings.excluded')} value={all.excluded}>
               <small>{t('ratings.excludedMeans')}</small>
-            </li>
-            <li className="card">
-              {t('ratings.receipt.title')}
-              <b>{all.byReceipt?.rated ?? '—'}</b>
-              {all.byReceipt !== null && <p>{t('ratings.receipt.figures', all.byReceipt)}</p>}
+            </FigureCard>
+            <FigureCard
+              title={t('ratings.receipt.title')}
+              value={all.byReceipt?.rated ?? null}
+              note={all.byReceipt === null ? undefined : t('ratings.receipt.figures', all.byReceipt)}
+            >
               <small>{t('ratings.receipt.means')}</small>
-            </li>
-          </ul>
+            </FigureCard>
+          </KeyFigures>
           {all.given !== null && <RatingBreakdown given={all.given} />}
           {below.length > 0 && <DataTable label={t('ratings.place')} columns={columns} rows={below} idOf={({ id }) => id} />}
           <p className="quiet">{t('ratings.counted')}</p>

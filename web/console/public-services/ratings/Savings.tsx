@@ -4,6 +4,7 @@ import { countSavings, listSavings } from '#contract/public-services/savings'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { arithmeticOf, confidenceOf, inYuan } from '../../../shared/public-services/ratings/translations.ts'
+import { FigureCard, KeyFigures } from '../../ui/KeyFigures.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { placeColumn, PlaceBreadcrumbs, type ViewProps } from './Places.tsx'
@@ -21,14 +22,15 @@ export function Savings({ input, hrefOf }: ViewProps) {
       {({ trail, all, costs, below }) => (
         <div className="stack">
           <PlaceBreadcrumbs trail={trail} hrefOf={hrefOf} />
-          <ul className="rating-figures">
-            <li className="card">
-              {t('ratings.saved.amount')}
-              <b>{inYuan(all.fen)}</b>
-              <p>{t('ratings.saved.of', { cases: all.cases, trips: all.trips })}</p>
+          <KeyFigures>
+            <FigureCard
+              title={t('ratings.saved.amount')}
+              value={inYuan(all.fen)}
+              note={t('ratings.saved.of', { cases: all.cases, trips: all.trips })}
+            >
               <small>{t('ratings.saved.means')}</small>
-            </li>
-          </ul>
+            </FigureCard>
+          </KeyFigures>
           {costs.length > 0 && (
             <DataTable
               label={t('ratings.saved.cost')}

@@ -9,6 +9,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { reportCategoryName } from '../../../shared/public-services/reports/marks.ts'
 import { useToday } from '../../ui/field/today.ts'
+import { FigureCard, KeyFigures } from '../../ui/KeyFigures.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
@@ -45,23 +46,19 @@ export function ReportStatistics({ organisationId }: { organisationId: string })
       <QueryBoundary request={request}>
         {({ all, areas, categories, repeats }) => (
           <>
-            <ul className="rates">
+            <KeyFigures>
               {rates.map(([part, of]) => (
-                <li key={part} className="card">
-                  {t(`reports.numbers.${part}`)}
-                  <b>{formatPercent(all.counts[part], all.counts[of])}</b>
+                <FigureCard key={part} title={t(`reports.numbers.${part}`)} value={formatPercent(all.counts[part], all.counts[of])}>
                   <p>
                     {t(reportCounts.words[part])} {number(all, part)} / {t(reportCounts.words[of])} {number(all, of)}
                   </p>
                   <small>{t(`reports.numbers.${part}Means`)}</small>
-                </li>
+                </FigureCard>
               ))}
-              <li className="card">
-                {t('reports.numbers.first')}
-                <b>{hours(all)}</b>
+              <FigureCard title={t('reports.numbers.first')} value={hours(all)}>
                 <small>{t('reports.numbers.firstMeans')}</small>
-              </li>
-            </ul>
+              </FigureCard>
+            </KeyFigures>
             <p>
               {(['received', 'running', 'silent', 'excluded'] as const).map((count) => (
                 <span key={count}>

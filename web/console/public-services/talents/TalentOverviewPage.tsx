@@ -1,17 +1,14 @@
 /** 人才概览: the size and structure of the talent pool, and the work in hand. */
-import { Card, Statistic } from 'antd'
 import type { ReactElement } from 'react'
-import { Link } from 'wouter'
 import { getTalentOverview } from '#contract/public-services/talents'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { KindsPanel } from '../../portal/overview/panels.tsx'
+import { KeyFigures } from '../../ui/KeyFigures.tsx'
 import { pathOf } from '../../ui/navigation.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import '../../data/analytics/analytics.css'
-import '../../portal/overview/overview.css'
 import '../../portal/overview/translations.ts'
 import './translations.ts'
 
@@ -34,16 +31,13 @@ export function TalentOverviewPage(): ReactElement {
     <QueryBoundary request={request}>
       {(overview) => (
         <div className="page overview">
-          <div className="figure-tiles">
-            {listFigures(today.slice(0, 4)).map(([figure, page, filter]) => (
-              <Card key={figure} size="small">
-                <Statistic
-                  title={<Link href={pathOf(page, organisationId) + filter}>{t(`talentOverview.${figure}`)}</Link>}
-                  value={overview[figure]}
-                />
-              </Card>
-            ))}
-          </div>
+          <KeyFigures
+            figures={listFigures(today.slice(0, 4)).map(([figure, page, filter]) => ({
+              title: t(`talentOverview.${figure}`),
+              value: overview[figure],
+              href: pathOf(page, organisationId) + filter,
+            }))}
+          />
           <div className="overview-columns">
             {dimensions.map((dimension) => (
               <KindsPanel

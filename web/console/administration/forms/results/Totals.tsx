@@ -1,6 +1,5 @@
-import { Button, Progress, Statistic } from 'antd'
+import { Button, Progress } from 'antd'
 import type { ReactElement } from 'react'
-import { Link } from 'wouter'
 import type { ChartData } from '#contract/data/chartData'
 import { type getTotals, replyStates } from '#contract/administration/forms'
 import type { ReturnsOf } from '#contract/operation'
@@ -8,6 +7,7 @@ import { Chart } from '../../../../shared/data/analytics/Chart.tsx'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { printView } from '../../../../shared/print.ts'
 import { Empty } from '../../../../shared/states.tsx'
+import { FigureCard, KeyFigures } from '../../../ui/KeyFigures.tsx'
 import { DataTable } from '../../../ui/list/DataTable.tsx'
 
 type FormTotals = ReturnsOf<typeof getTotals>
@@ -41,24 +41,17 @@ export function Totals({
   const choices = fields.filter(({ options, answered }) => options.length > 0 && answered > 0)
   return (
     <div className="page stack form-totals">
+      <KeyFigures>
+        <FigureCard title={t('formDesigner.counted')} value={counted} />
+        {units && <FigureCard title={t('formDesigner.expected')} value={units.expected} />}
+        {units && <FigureCard title={t('formDesigner.tabs.missing')} value={units.missing} href={missingPath} />}
+        {states
+          .filter(({ state, count }) => state !== 'SUBMITTED' && count > 0)
+          .map(({ state, count }) => (
+            <FigureCard key={state} title={t(replyStates.words[state])} value={count} />
+          ))}
+      </KeyFigures>
       <div className="card">
-        <div className="form-figures">
-          <Statistic title={t('formDesigner.counted')} value={counted} />
-          {units && <Statistic title={t('formDesigner.expected')} value={units.expected} />}
-          {units && (
-            <Link href={missingPath}>
-              <Statistic title={t('formDesigner.tabs.missing')} value={units.missing} />
-            </Link>
-          )}
-          {states
-            .filter(({ state, count }) => state !== 'SUBMITTED' && count > 0)
-            .map(({ state, count }) => (
-              <Statistic key={state} title={t(replyStates.words[state])} value={count} />
-            ))}
-          <div className="buttons toolbar-end">
-            <Button onClick={printView}>{t('formDesigner.printTotals')}</Button>
-          </div>
-        </div>
         {units && units.expected > 0 && (
           <Progress
             aria-label={t('formDesigner.progress')}
@@ -66,7 +59,12 @@ export function Totals({
             percent={Math.floor((100 * (units.expected - units.missing)) / units.expected)}
           />
         )}
-        <p className="quiet">{t(isApprovedOnly ? 'formDesigner.approvedHint' : 'formDesigner.countedHint')}</p>
+        <div className="apart">
+          <p className="quiet">{t(isApprovedOnly ? 'formDesigner.approvedHint' : 'formDesigner.countedHint')}</p>
+          <div className="buttons">
+            <Button onClick={printView}>{t('formDesigner.printTotals')}</Button>
+          </div>
+        </div>
         {pending > 0 && <p className="note">{t('formDesigner.pendingHint', { pending })}</p>}
       </div>
       {numbers.length + choices.length === 0 && <Empty text={t(withheld ? 'formDesigner.withheld' : 'formDesigner.noTotals')} />}

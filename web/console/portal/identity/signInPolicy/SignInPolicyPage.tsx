@@ -1,5 +1,4 @@
 /** 登录策略: the installation's rules for staff sign-in. */
-import { Flex, Statistic } from 'antd'
 import type { ReactElement } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { getSignInPolicy, putSignInPolicy } from '#contract/portal/signInPolicy'
@@ -8,6 +7,7 @@ import { useAction, useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useDraft } from '../../../../shared/form/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
+import { KeyFigures } from '../../../ui/KeyFigures.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import './translations.ts'
@@ -98,13 +98,12 @@ export function SignInPolicyPage(): ReactElement {
       <QueryBoundary request={request}>
         {(status) => (
           <>
-            <div className="card">
-              <Flex gap={64} wrap>
-                {(['total', 'enrolled', 'suspended'] as const).map((key) => (
-                  <Statistic key={key} title={t(`signInPolicy.staff.${key}`)} value={status.staff[key]} />
-                ))}
-              </Flex>
-            </div>
+            <KeyFigures
+              figures={(['total', 'enrolled', 'suspended'] as const).map((key) => ({
+                title: t(`signInPolicy.staff.${key}`),
+                value: status.staff[key],
+              }))}
+            />
             <PolicyForm status={status} />
           </>
         )}
