@@ -89,3 +89,11 @@ test('the console never draws the focus or a link in red, which would look like 
     )
   expect(red).toEqual([])
 })
+
+test.each([
+  ['figure cards', /<Statistic\b/, 'console/ui/KeyFigures.tsx'],
+  ['tab links', /<nav[^>]*["']tabs\b/, 'console/ui/TabLinks.tsx'],
+])('the console has one component for %s', (_, pattern, component) => {
+  const sources = read(/^(console|intranet)\b.*(?<!\.test)\.tsx$/)
+  expect(sources.filter(([, text]) => pattern.test(text)).map(([file]) => file)).toEqual([component])
+})

@@ -67,6 +67,7 @@ function themeOf(name: Theme, largeText: boolean, colours: Colours): ThemeConfig
       Input: field,
       InputNumber: field,
       Select: field,
+      Tabs: { itemColor: colours.ink2, horizontalItemGutter: 24, horizontalItemPadding: '6px 0 9px' },
       Menu: {
         itemHeight: largeText ? 46 : 38,
         itemMarginBlock: 2,

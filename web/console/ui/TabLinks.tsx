@@ -1,17 +1,20 @@
-import { useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import { Link } from 'wouter'
 
 interface TabLinksProps {
-  className: string
   label: string
+  /** The tabs stand directly below the page's heading, in a bar of the full width. */
+  isBar?: boolean
   links: readonly { key: string; href: string; name: string; current: boolean }[]
+  /** Further links or controls, after the tabs. */
+  children?: ReactNode
 }
 
 /** Renders a row of page links. Arrow keys move between them, as with tabs. */
-export function TabLinks({ className, label, links }: TabLinksProps) {
+export function TabLinks({ label, isBar, links, children }: TabLinksProps) {
   const row = useRef<HTMLElement>(null)
   return (
-    <nav className={className} aria-label={label} ref={row}>
+    <nav className={isBar ? 'tabs tab-bar' : 'tabs'} aria-label={label} ref={row}>
       {links.map(({ key, href, name, current }, index) => (
         <Link
           key={key}
@@ -25,6 +28,7 @@ export function TabLinks({ className, label, links }: TabLinksProps) {
           {name}
         </Link>
       ))}
+      {children}
     </nav>
   )
 }

@@ -17,5 +17,5 @@ export function Tabs({ organisationId = '' }: { organisationId?: string }) {
     name: t(pageTitle(page)),
     current: page === currentPage,
   }))
-  return <TabLinks className="tabs" label={t('console.pages')} links={links} />
+  return <TabLinks label={t('console.pages')} links={links} />
 }

@@ -88,7 +88,7 @@ export async function openConsole(
       const [current = [], tabs = [], innerTabs = []] = await page.evaluate(readLinks, [
         '.rail a[aria-current]',
         'header.selected-head .tabs a',
-        '.selected-head:not(header) .tabs a:not(:first-child)',
+        '.tab-bar a:is([href*="/dues"], [href*="/elections"]):not(:first-child)',
       ])
       if (target.group !== undefined && !current.includes(href)) report(`opened instead of ${target.path}`)
       if (tabs.map(pathOf).join() !== target.tabs.join()) report(`has the tabs [${tabs.join()}] instead of [${target.tabs.join()}]`)

@@ -25,14 +25,16 @@ export function FileAccessLogPage() {
   const view = views.find((each) => each === address.get('view')) ?? 'looks'
   const links = views.map((key) => ({ key, href: `/looks?view=${key}`, name: t(`rights.view.${key}`), current: key === view }))
   return (
-    <div className="page">
-      <TabLinks className="tabs" label={t('rights.looksTitle')} links={links} />
-      {view === 'openings' ? (
-        <SealedOpeningList organisationId={organisationId} />
-      ) : (
-        <AccessList key={view} organisationId={organisationId} view={view} />
-      )}
-    </div>
+    <>
+      <TabLinks isBar label={t('rights.looksTitle')} links={links} />
+      <div className="page">
+        {view === 'openings' ? (
+          <SealedOpeningList organisationId={organisationId} />
+        ) : (
+          <AccessList key={view} organisationId={organisationId} view={view} />
+        )}
+      </div>
+    </>
   )
 }
 

@@ -34,9 +34,7 @@ export function FormsPage(): ReactElement {
   ]
   return (
     <>
-      <div className="forms-head">
-        <TabLinks className="tabs" label={t('formDesigner.lists')} links={links} />
-      </div>
+      <TabLinks isBar label={t('formDesigner.lists')} links={links} />
       <List />
     </>
   )

@@ -21,7 +21,7 @@ export function VideoDeskPage() {
   ]
   return (
     <>
-      {runsAssessments && <TabLinks className="views video-desk-views" label={t('conferences.views')} links={links} />}
+      {runsAssessments && <TabLinks isBar label={t('conferences.views')} links={links} />}
       {/* It stays mounted, so that a running call continues. */}
       <GroupCallDesk hidden={showsAssessment} />
       {showsAssessment && <DeskPage />}

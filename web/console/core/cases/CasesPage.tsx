@@ -20,6 +20,7 @@ import { useSession } from '../../../shared/session.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { AreaField } from '../../party-life/floating/AreaField.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
@@ -72,21 +73,25 @@ export function CasesPage() {
     <SplitView
       list={
         <>
-          <div className="toolbar">
-            <nav className="views" aria-label={t('console.cases.title')}>
-              {lists.map((each) => (
-                <Link key={each} href={`/cases?view=${each}`} aria-current={view === each && q === undefined ? 'page' : undefined}>
-                  {t(`console.cases.view.${each}`)}
-                </Link>
-              ))}
-              {takesCases && me.zone === 'extranet' && (
-                <CountLinks
-                  organisationId={at}
-                  system={system}
-                  chosen={(q ?? area ?? month ?? fromMonth ?? procedure) === undefined ? view : undefined}
-                />
-              )}
-            </nav>
+          <TabLinks
+            isBar
+            label={t('console.cases.title')}
+            links={lists.map((key) => ({
+              key,
+              href: `/cases?view=${key}`,
+              name: t(`console.cases.view.${key}`),
+              current: view === key && q === undefined,
+            }))}
+          >
+            {takesCases && me.zone === 'extranet' && (
+              <CountLinks
+                organisationId={at}
+                system={system}
+                chosen={(q ?? area ?? month ?? fromMonth ?? procedure) === undefined ? view : undefined}
+              />
+            )}
+          </TabLinks>
+          <div className="toolbar list-toolbar">
             <Input.Search
               aria-label={t('console.cases.search')}
               placeholder={t('console.cases.searchHint')}
@@ -105,12 +110,14 @@ export function CasesPage() {
                 onArea={(chosen) => address.set({ area: chosen?.code, case: undefined })}
               />
             )}
-            <ExportListButton label={t('console.cases.title')} request={request} columns={columns} idOf={({ id }) => id} />
-            {takesCases && (
-              <Button type="primary" onClick={() => address.set({ new: 'yes', case: undefined })}>
-                {t(addLabelKey)}
-              </Button>
-            )}
+            <span className="toolbar-end">
+              <ExportListButton label={t('console.cases.title')} request={request} columns={columns} idOf={({ id }) => id} />
+              {takesCases && (
+                <Button type="primary" onClick={() => address.set({ new: 'yes', case: undefined })}>
+                  {t(addLabelKey)}
+                </Button>
+              )}
+            </span>
           </div>
           {takesCases && !isAgency && me.zone === 'extranet' && <p className="note">{t('console.cases.ofParty')}</p>}
           {kind !== undefined && (

@@ -36,10 +36,10 @@ function Subjects({ model: { subjects } }: { model: Model }): ReactElement {
   const subject = subjects.find(({ key }) => key === chosen) ?? subjects[0]
   const links = subjects.map(({ key, label }) => ({ key, href: pathWith({ subject: key }), name: t(label), current: key === subject?.key }))
   return (
-    <div className="page overview">
-      <TabLinks className="views subject-tabs" label={t('analytics.subject')} links={links} />
-      {subject && <Dashboard key={subject.key} subject={subject} />}
-    </div>
+    <>
+      <TabLinks isBar label={t('analytics.subject')} links={links} />
+      <div className="page overview">{subject && <Dashboard key={subject.key} subject={subject} />}</div>
+    </>
   )
 }
 

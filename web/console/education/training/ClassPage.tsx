@@ -58,7 +58,7 @@ export function ClassPage({ params }: Pick<ClassTabProps, 'params'>): ReactEleme
             {detail.warnings.map((warning) => (
               <Alert key={warning.zh} showIcon type="warning" role="note" title={t(warning)} />
             ))}
-            <TabLinks className="views" label={t('classes.parts')} links={links} />
+            <TabLinks label={t('classes.parts')} links={links} />
           </header>
         )
         return <Tab params={params} detail={detail} heading={heading} />

@@ -8,7 +8,6 @@ import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { ChannelSettings } from './ChannelSettings.tsx'
 import { DraftList } from './DraftList.tsx'
-import './news.css'
 import { newsPath } from './paths.ts'
 import { PublishedList } from './PublishedList.tsx'
 import { SubmissionList } from './SubmissionList.tsx'
@@ -34,7 +33,7 @@ export function NewsPage() {
   return (
     <>
       <TabLinks
-        className="tabs news-tabs"
+        isBar
         label={t('newsroom.tabs')}
         links={tabs.map((key) => ({ key, href: `${newsPath}?tab=${key}`, name: t(`newsroom.tab.${key}`), current: key === tab }))}
       />

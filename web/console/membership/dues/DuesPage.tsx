@@ -31,16 +31,14 @@ export function DuesPage({ organisation }: { organisation: Organisation }) {
   return (
     <>
       {maySum && post?.organisationKind !== 'GENERAL_BRANCH' && (
-        <div className="selected-head">
-          <TabLinks
-            className="tabs"
-            label={t('duesSummary.tabs')}
-            links={[
-              { key: 'summary', href: ownPath, name: t('duesSummary.title'), current: !showsLedger },
-              { key: 'ledger', href: `${ownPath}?part=money`, name: t('duesSummary.ledger'), current: showsLedger },
-            ]}
-          />
-        </div>
+        <TabLinks
+          isBar
+          label={t('duesSummary.tabs')}
+          links={[
+            { key: 'summary', href: ownPath, name: t('duesSummary.title'), current: !showsLedger },
+            { key: 'ledger', href: `${ownPath}?part=money`, name: t('duesSummary.ledger'), current: showsLedger },
+          ]}
+        />
       )}
       {showsLedger ? (
         <div className="page">

@@ -19,16 +19,14 @@ export function ElectionsPage(): ReactElement {
   const showsCases = ['kind', 'case', 'new', 'view', 'q', 'closed'].some((name) => address.get(name) !== undefined)
   return (
     <>
-      <div className="selected-head">
-        <TabLinks
-          className="tabs"
-          label={t('terms.tabs')}
-          links={[
-            { key: 'terms', href: '/elections', name: t('terms.title'), current: !showsCases },
-            { key: 'cases', href: '/elections?kind=election', name: t('terms.cases'), current: showsCases },
-          ]}
-        />
-      </div>
+      <TabLinks
+        isBar
+        label={t('terms.tabs')}
+        links={[
+          { key: 'terms', href: '/elections', name: t('terms.title'), current: !showsCases },
+          { key: 'cases', href: '/elections?kind=election', name: t('terms.cases'), current: showsCases },
+        ]}
+      />
       {showsCases ? <WorkAreaPage /> : <TermList organisationId={post.organisationId} />}
     </>
   )

@@ -45,7 +45,7 @@ export function StatisticsPage({ organisation }: { organisation: Organisation })
       params={{ organisationId: organisation.id, year }}
       toolbar={
         <>
-          <TabLinks className="views" label={t('statistics.views')} links={links} />
+          <TabLinks label={t('statistics.views')} links={links} />
           <NativeSelect
             aria-label={t('statistics.year')}
             value={String(year)}

@@ -41,7 +41,7 @@ export function FloatingPage({ organisation }: { organisation: Organisation }) {
     <div className="floating">
       <h2 className="unseen">{t(pageTitle('floating'))}</h2>
       <TabLinks
-        className="views"
+        isBar
         label={t('console.floating.parts')}
         links={permitted.map((each) => ({
           key: each,

@@ -13,7 +13,6 @@ import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { PartnershipList } from './PartnershipList.tsx'
 import { ResourceList } from './ResourceList.tsx'
-import './partnerships.css'
 
 const lists = ['needs', 'resources', 'projects', 'agreements', 'comments'] as const
 
@@ -37,7 +36,7 @@ export function PartnershipsPage(): ReactElement {
     .map((key) => ({ key, href: `/projects?list=${key}`, name: t(`partnerships.lists.${key}`), current: key === list }))
   return (
     <>
-      <TabLinks className="tabs partnership-tabs" label={t(pageTitle('projects'))} links={links} />
+      <TabLinks isBar label={t(pageTitle('projects'))} links={links} />
       <QueryBoundary request={registers}>
         {({ items }) => {
           const register = items.find(({ code }) => code === 'resources')

@@ -1,6 +1,5 @@
 /** Ratings and savings (评价和节省) for one month, for a place and its subordinates in code order. The place and month are in the URL. */
 import { Input } from 'antd'
-import { Link } from 'wouter'
 import { figureLabels, firstMonth } from '#contract/data/figures'
 import { countRatings } from '#contract/public-services/ratings'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
@@ -8,6 +7,7 @@ import { useOperation } from '../../../shared/query.ts'
 import '../../../shared/public-services/ratings/translations.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useToday } from '../../ui/field/today.ts'
+import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { pageTitle } from '../../ui/navigation.ts'
 import { Satisfaction } from './Satisfaction.tsx'
@@ -33,14 +33,17 @@ export function RatingsPage() {
   return (
     <div className="beside">
       <div className="beside-list">
-        <div className="toolbar">
-          <nav className="views" aria-label={t(pageTitle('ratings'))}>
-            {Object.keys(views).map((each) => (
-              <Link key={each} href={hrefOf(at, each)} aria-current={each === view ? 'page' : undefined}>
-                {t(dynamicKey(`ratings.view.${each}`))}
-              </Link>
-            ))}
-          </nav>
+        <TabLinks
+          isBar
+          label={t(pageTitle('ratings'))}
+          links={Object.keys(views).map((key) => ({
+            key,
+            href: hrefOf(at, key),
+            name: t(dynamicKey(`ratings.view.${key}`)),
+            current: key === view,
+          }))}
+        />
+        <div className="toolbar list-toolbar">
           <label className="buttons">
             {t('ratings.month')}
             <span>

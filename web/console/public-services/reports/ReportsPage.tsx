@@ -3,7 +3,6 @@
  */
 import { Button, Checkbox } from 'antd'
 import { type ReactNode, useState } from 'react'
-import { Link } from 'wouter'
 import type { z } from 'zod'
 import { takeStep } from '#contract/core/cases'
 import { countCases } from '#contract/portal/overview'
@@ -17,6 +16,7 @@ import { MapView } from '../../../shared/directory/maps/MapView.tsx'
 import { useOperation, usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
 import { toReportMarks, reportCategoryName, reportTone } from '../../../shared/public-services/reports/marks.ts'
 import { useSession } from '../../../shared/session.tsx'
+import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
@@ -42,17 +42,13 @@ export function ReportsPage() {
     ...Object.entries(reportViews.words),
     ...Object.keys(extraTabs).map((name) => [name, dynamicKey(`reports.${name}.title`)] as const),
   ]
-  const views = (
-    <div className="toolbar">
-      <nav className="views" aria-label={t('reports.title')}>
-        {[...names, ...Object.entries(reportCounts.words).filter(([name]) => name === view)].map(([name, label]) => (
-          <Link key={name} href={`/reports?view=${name}`} aria-current={name === requestedView ? 'page' : undefined}>
-            {t(label)}
-          </Link>
-        ))}
-      </nav>
-    </div>
-  )
+  const links = [...names, ...Object.entries(reportCounts.words).filter(([name]) => name === view)].map(([key, label]) => ({
+    key,
+    href: `/reports?view=${key}`,
+    name: t(label),
+    current: key === requestedView,
+  }))
+  const views = <TabLinks isBar label={t('reports.title')} links={links} />
   if (Part === undefined) return <Queue key={view} organisationId={organisationId} county={county} view={view} above={views} />
   return (
     <div className="beside">

@@ -96,7 +96,6 @@ export function FormResults({ form }: { form: OfficeForm }): ReactElement {
           <p className="note">{t('formDesigner.currentPeriodOnly', { day: formatDate(currentPeriod, language) })}</p>
         )}
         <TabLinks
-          className="tabs"
           label={t('formDesigner.results')}
           links={tabs.map((key) => ({ key, href: pathOf(key), name: t(`formDesigner.tabs.${key}`), current: key === tab }))}
         />

@@ -185,7 +185,7 @@ function SchemeTabs({ work, params }: Props) {
     <div className="stack" ref={rootRef}>
       {draft.changed ? <UnsavedChanges work={work} draft={draft} save={save} /> : <NextStep work={work} params={params} />}
       <div className="apart">
-        <TabLinks className="views" label={t('schemes.parts.label')} links={links} />
+        <TabLinks label={t('schemes.parts.label')} links={links} />
         <span className="quiet">{t('schemes.editions.number', { number: edition })}</span>
       </div>
       {part === 'indicators' && (
