@@ -17,7 +17,7 @@ export const bracketWeekday = (text: string): string => text.replace(/\s*(\u5468
 
 let isExporting = false
 
-/** While the synchronous `read` runs, the formats that omit the year give ISO dates, which a spreadsheet can sort. */
+/** While the synchronous `read` runs, dates are formatted as ISO dates, which a spreadsheet can sort. */
 export function withIsoDates<Result>(read: () => Result): Result {
   isExporting = true
   try {
@@ -64,10 +64,11 @@ export const formatTime = (moment: string, language: Language): string =>
  * Formats as 2026年12月5日.
  * @param day `YYYY-MM-DD` or a timestamp
  */
-export const formatDate = (day: string, language: Language): string =>
-  getFormatter(language, 'day', { year: 'numeric', month: language === 'zh' ? 'long' : 'short', day: 'numeric' }).format(
-    new Date(day.length === 10 ? `${day}T00:00:00+08:00` : day),
-  )
+export function formatDate(day: string, language: Language): string {
+  const date = new Date(day.length === 10 ? `${day}T00:00:00+08:00` : day)
+  if (isExporting) return dayOf(date)
+  return getFormatter(language, 'day', { year: 'numeric', month: language === 'zh' ? 'long' : 'short', day: 'numeric' }).format(date)
+}
 
 /** Formats a member's date as 1985年3月 if only its month is known. Otherwise returns undefined. */
 export function formatMonthOnly<Field extends string>(
@@ -118,7 +119,7 @@ export const endAt = (day: string, from: string, until: string): string =>
 export const timeOf = (moment: string): string => new Date(Date.parse(moment) + 8 * 3_600_000).toISOString().slice(11, 16)
 
 /**
- * Formats as `2026-12-05 19:30:00` in every language.
+ * Formats as `2026-12-05 19:30:00` in every language, for exports and for evidence that needs the seconds.
  * @param moment ISO 8601 or epoch milliseconds
  */
 export const formatTimestamp = (moment: string | number): string =>

@@ -97,3 +97,11 @@ test.each([
   const sources = read(/^(console|intranet)\b.*(?<!\.test)\.tsx$/)
   expect(sources.filter(([, text]) => pattern.test(text)).map(([file]) => file)).toEqual([component])
 })
+
+test('the cells of the console’s tables show dates with `dateText` or `dateTimeText`', () => {
+  const otherFormat = /\bcell: .*=> (.*format(Timestamp|MonthDay)\(\w|(row\.)?\w+(On|At|Until)( \?\? '—')?(,| \}))/
+  const cells = read(/^console\b.*(?<!\.test)\.tsx?$/).flatMap(([file, text]) =>
+    text.split('\n').flatMap((line) => (otherFormat.test(line) ? [`${file} ${line.trim()}`] : [])),
+  )
+  expect(cells).toEqual([])
+})

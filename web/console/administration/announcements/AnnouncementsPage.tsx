@@ -2,11 +2,12 @@
 import type { ReactElement } from 'react'
 import { announcementStates, listReceivedAnnouncements, listSentAnnouncements } from '#contract/administration/announcements'
 import { statusOf } from '../../../shared/administration/announcements/received.ts'
-import { formatDateTime, formatMonthDay } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { newIdFor } from '../../../shared/form/draft.ts'
+import { dateText } from '../../ui/dates.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
@@ -82,7 +83,7 @@ function ReceivedList(): ReactElement {
         { key: 'issuerName', title: t('announcements.issuer'), cell: (row) => row.issuerName },
         { key: 'recipient', title: t('announcements.recipient'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         { key: 'sendAt', title: t('announcements.sendAt'), cell: (row) => formatDateTime(row.receivedAt, language) },
-        { key: 'dueOn', title: t('announcements.dueOn'), cell: ({ dueOn }) => (dueOn === null ? '—' : formatMonthDay(dueOn, language)) },
+        { key: 'dueOn', title: t('announcements.dueOn'), cell: ({ dueOn }) => dateText(dueOn) },
         {
           key: 'state',
           title: t('announcements.state'),
@@ -131,7 +132,7 @@ function SentList(): ReactElement {
           title: t('announcements.sendAt'),
           cell: ({ sendAt }) => (sendAt === null ? '—' : formatDateTime(sendAt, language)),
         },
-        { key: 'dueOn', title: t('announcements.dueOn'), cell: ({ dueOn }) => (dueOn === null ? '—' : formatMonthDay(dueOn, language)) },
+        { key: 'dueOn', title: t('announcements.dueOn'), cell: ({ dueOn }) => dateText(dueOn) },
         {
           key: 'receipts',
           title: t('announcements.receipts.title'),

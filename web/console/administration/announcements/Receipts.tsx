@@ -2,10 +2,10 @@ import { Button, Segmented } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { listAnnouncementReceipts, receiptStates, remindAnnouncementRecipients } from '#contract/administration/announcements'
 import type { ReturnsOf } from '#contract/operation'
-import { formatDateTime, formatMonthDay } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
+import { dateText, dateTimeText } from '../../ui/dates.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { OrganisationField } from '../../ui/field/OrganisationField.tsx'
 import { KeyFigures } from '../../ui/KeyFigures.tsx'
@@ -24,7 +24,6 @@ const tones = { SIGNED: 'ok', PENDING: 'wait', UNSTAFFED: 'late' } as const
 /** The totals and the list of signatures. It opens on the organisations that have not signed, or on all after a withdrawal. */
 export function Receipts({ sent: { id, title, totals, isDelivering, withdrawalReason } }: { sent: Sent }): ReactElement {
   const t = useT()
-  const language = useLanguage()
   const toast = useToast()
   const params = { announcementId: id }
   const [view, setView] = useState<View>(withdrawalReason === null && totals.signed < totals.total ? 'UNSIGNED' : 'ALL')
@@ -44,12 +43,12 @@ export function Receipts({ sent: { id, title, totals, isDelivering, withdrawalRe
     {
       key: 'at',
       title: t('announcements.receipts.signedAt'),
-      cell: ({ signedAt }) => (signedAt ? formatDateTime(signedAt, language) : '—'),
+      cell: ({ signedAt }) => dateTimeText(signedAt),
     },
     {
       key: 'reminded',
       title: t('announcements.receipts.remindedOn'),
-      cell: ({ remindedOn }) => (remindedOn ? formatMonthDay(remindedOn, language) : '—'),
+      cell: ({ remindedOn }) => dateText(remindedOn),
     },
   ]
   const list = { label: t('announcements.receipts.title'), request, columns, idOf: (row: Receipt) => row.organisationId }

@@ -4,10 +4,10 @@ import { Link } from 'wouter'
 import { formAudiences } from '#contract/administration/formDesign'
 import { formStates, listForms } from '#contract/administration/forms'
 import { type FormDesign, listFormTemplates } from '#procedures'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { audienceOf } from '../../ui/audience.ts'
+import { dateText, dateTimeText } from '../../ui/dates.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -49,8 +49,8 @@ export function FormList(): ReactElement {
           hideWhenNarrow: true,
           cell: ({ liveVersion }) => (liveVersion === null ? '—' : t('formDesigner.versionName', { version: liveVersion })),
         },
-        { key: 'closesOn', title: t('formDesigner.closesOn'), cell: ({ closesOn }) => closesOn ?? '—' },
-        { key: 'updatedAt', title: t('formDesigner.updatedAt'), hideWhenNarrow: true, cell: ({ updatedAt }) => formatTimestamp(updatedAt) },
+        { key: 'closesOn', title: t('formDesigner.closesOn'), cell: ({ closesOn }) => dateText(closesOn) },
+        { key: 'updatedAt', title: t('formDesigner.updatedAt'), hideWhenNarrow: true, cell: ({ updatedAt }) => dateTimeText(updatedAt) },
       ]}
       // A row sets `form` in the URL, which FormsPage shows as a whole page.
       panes={{ form: () => false, new: () => ({ title: t('formDesigner.create'), body: <Templates /> }) }}

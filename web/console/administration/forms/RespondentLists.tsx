@@ -2,10 +2,10 @@
 import type { ReactElement } from 'react'
 import { listMyForms, listMyReplies } from '#contract/administration/forms'
 import { fillableKey, getFillState } from '../../../shared/administration/forms/forms.ts'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { dateText, dateTimeText } from '../../ui/dates.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { periodColumns } from './periodColumns.ts'
@@ -32,7 +32,7 @@ export function FillableForms(): ReactElement {
         },
         { key: 'owner', title: t('formDesigner.owner'), hideWhenNarrow: true, cell: ({ ownerName }) => placeName(ownerName) },
         { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => placeName(organisationName ?? '—') },
-        { key: 'due', title: t('formDesigner.closesOn'), cell: ({ dueOn, closesOn }) => dueOn ?? closesOn ?? '—' },
+        { key: 'due', title: t('formDesigner.closesOn'), cell: ({ dueOn, closesOn }) => dateText(dueOn ?? closesOn) },
       ]}
       panes={{
         fill(key) {
@@ -60,7 +60,7 @@ export function SentReplies(): ReactElement {
         { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },
         { key: 'sender', title: t('formDesigner.sender'), hideWhenNarrow: true, cell: ({ senderName }) => senderName },
         { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => placeName(organisationName ?? '—') },
-        { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => submittedAt && formatTimestamp(submittedAt) },
+        { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => dateTimeText(submittedAt) },
       ]}
       panes={{ reply: (id) => ({ title: t('officeForms.reply'), wide: true, body: <ReplyPane replyId={id} /> }) }}
     />

@@ -1,4 +1,5 @@
 import { translate } from '../../../shared/i18n.ts'
+import { dateText } from '../../ui/dates.ts'
 import type { Column } from '../../ui/list/DataTable.tsx'
 
 /** The period column of a list of replies, or no column if no reply has a period. */
@@ -8,7 +9,7 @@ export function periodColumns<Row extends { period: string | null }>(rows: reado
     {
       key: 'period',
       title: translate('formDesigner.period'),
-      cell: ({ period }) => (period === null ? '—' : translate('formDesigner.periodOf', { day: period })),
+      cell: ({ period }) => (period === null ? '—' : translate('formDesigner.periodOf', { day: dateText(period) })),
     },
   ]
 }

@@ -4,12 +4,12 @@ import { useState } from 'react'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { checkSmsDelivery, messageProviders, searchSmsLog, smsDeliveries, smsOutcomes } from '#contract/administration/sms'
 import { smsTemplates } from '#contract/administration/smsTemplates'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { parsePhoneNumber } from '../../../shared/digits.ts'
 import { useT, type translate } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
+import { dateTimeText } from '../../ui/dates.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
@@ -20,7 +20,7 @@ type Filter = BodyIn<typeof searchSmsLog>
 const tones: Record<Entry['outcome'], Tone> = { ACCEPTED: 'ok', RETRY: 'wait', UNKNOWN: 'wait', REFUSED: 'late', BROKEN: 'bad' }
 
 const columnsOf = (t: typeof translate, check: (messageId: string) => void, isChecking: boolean): Column<Entry>[] => [
-  { key: 'at', title: t('sms.log.at'), cell: ({ at }) => formatTimestamp(at) },
+  { key: 'at', title: t('sms.log.at'), cell: ({ at }) => dateTimeText(at) },
   {
     key: 'phone',
     title: t('sms.log.phone'),

@@ -10,11 +10,11 @@ import { closeAssessment, getAssessmentArchive, listResults, resultStates, tellR
 import { bandOf, formatPoints } from '#rules'
 import '../../../shared/appraisal/assessments/assessed/results.ts'
 import { callForFile } from '../../../shared/client.ts'
-import { formatMonthDay } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT, translate } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
+import { dateText } from '../../ui/dates.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -59,7 +59,7 @@ function UnitResults(chosen: SelectedAssessment) {
       key: 'until',
       title: t('results.until'),
       hideWhenNarrow: true,
-      cell: ({ appealUntil }) => appealUntil && formatMonthDay(appealUntil, language),
+      cell: ({ appealUntil }) => dateText(appealUntil),
     },
   ]
   return (

@@ -13,10 +13,10 @@ import {
   useSteeringFields,
   wallAddress,
 } from '../../../shared/command/boards/wallForms.ts'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useAsyncAction, useOperation } from '../../../shared/query.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { CheckboxChips } from '../../ui/field/CheckboxChips.tsx'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { useDraft } from '../../../shared/form/draft.ts'
@@ -49,7 +49,7 @@ export function WallList(): ReactElement {
         },
         { key: 'board', title: t('walls.board'), cell: describeBoard },
         { key: 'area', title: t('walls.area'), cell: (row) => placeName(row.placeName) },
-        { key: 'seenAt', title: t('walls.seenAt'), cell: ({ seenAt }) => formatTimestamp(seenAt), hideWhenNarrow: true },
+        { key: 'seenAt', title: t('walls.seenAt'), cell: ({ seenAt }) => dateTimeText(seenAt), hideWhenNarrow: true },
       ]}
       idOf={({ id }) => id}
       adds={{ words: t('walls.pair') }}

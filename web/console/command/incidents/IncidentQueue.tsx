@@ -12,11 +12,11 @@ import {
   type IncidentFigure,
 } from '#contract/command/incidents'
 import { Countdown, describeSituation, LevelFlag, liveUpdates } from '../../../shared/command/incidents/IncidentSummary.tsx'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { type translate, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { newIdFor } from '../../../shared/form/draft.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -53,7 +53,7 @@ const columnsOf = (t: typeof translate): Column<Incident>[] => [
     { key: 'area', title: t('incidents.place'), cell: (row: Incident) => placeName(row.areaName) },
     { key: 'source', title: t('incidents.source'), cell: (row: Incident) => t(incidentSources.words[row.source]) },
     { key: 'lead', title: t('incidents.leadUnit'), cell: (row: Incident) => row.leadUnitName && placeName(row.leadUnitName) },
-    { key: 'receivedAt', title: t('incidents.receivedAt'), cell: (row: Incident) => formatTimestamp(row.receivedAt) },
+    { key: 'receivedAt', title: t('incidents.receivedAt'), cell: (row: Incident) => dateTimeText(row.receivedAt) },
   ].map((column) => ({ ...column, hideWhenNarrow: true })),
 ]
 

@@ -3,9 +3,9 @@ import type { ReactElement } from 'react'
 import { instructionBoxes, instructionStates, listInstructions } from '#contract/command/instructions'
 import { liveUpdates } from '../../../shared/command/incidents/IncidentSummary.tsx'
 import { InstructionList } from '../../../shared/command/incidents/Instructions.tsx'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
@@ -36,7 +36,7 @@ export function InstructionsPage(): ReactElement {
           title: t('incidents.state'),
           cell: ({ state }) => <StatusBadge tone={tones[state]}>{t(instructionStates.words[state])}</StatusBadge>,
         },
-        { key: 'dueAt', title: t('incidents.instruction.dueAt'), hideWhenNarrow: true, cell: (row) => formatTimestamp(row.dueAt) },
+        { key: 'dueAt', title: t('incidents.instruction.dueAt'), hideWhenNarrow: true, cell: (row) => dateTimeText(row.dueAt) },
         { key: 'sender', title: t('incidents.instruction.sender'), hideWhenNarrow: true, cell: (row) => row.sender },
         { key: 'reply', title: t('incidents.instruction.replyText'), hideWhenNarrow: true, cell: (row) => row.reply },
       ]}

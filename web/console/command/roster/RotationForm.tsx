@@ -6,11 +6,11 @@ import { undoEntries } from '#contract/directory/registers'
 import type { ReturnsOf } from '#contract/operation'
 import { endOfMonth } from '#rules'
 import { formatOfficers } from '../../../shared/command/roster/shifts.ts'
-import { formatMonthDay } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../../shared/form/draft.ts'
+import { dateText } from '../../ui/dates.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { DataTable } from '../../ui/list/DataTable.tsx'
@@ -125,7 +125,6 @@ function RotationResult({ unitId, batchId, shifts, onClose }: { unitId: string; 
 
 function PlannedShifts({ label, shifts }: { label: string; shifts: Planned }): ReactElement {
   const t = useT()
-  const language = useLanguage()
   return (
     <DataTable
       embedded
@@ -136,7 +135,7 @@ function PlannedShifts({ label, shifts }: { label: string; shifts: Planned }): R
         {
           key: 'shift',
           title: t('dutyRoster.period'),
-          cell: ({ day, period }) => `${formatMonthDay(day, language)} ${t(shiftPeriods.words[period])}`,
+          cell: ({ day, period }) => `${dateText(day)} ${t(shiftPeriods.words[period])}`,
           namesRow: true,
         },
         { key: 'officer', title: t('dutyRoster.officer'), cell: formatOfficers },

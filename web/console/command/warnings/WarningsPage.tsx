@@ -13,11 +13,11 @@ import {
 } from '#contract/command/warnings'
 import { containsText } from '#search'
 import { ActionPanel } from '../../../shared/command/actions/ActionPanel.tsx'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { translate, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { newIdFor } from '../../../shared/form/draft.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -64,7 +64,7 @@ function Warnings(): ReactElement {
   const request = useList(listWarnings, { query: { ...query, state } }, refresh)
   const openId = filters.address.get('warning')
   const endColumns: Column<Warning>[] = [
-    { key: 'endedAt', title: t('warnings.endedAt'), cell: ({ endedAt }) => endedAt && formatTimestamp(endedAt) },
+    { key: 'endedAt', title: t('warnings.endedAt'), cell: ({ endedAt }) => dateTimeText(endedAt) },
     { key: 'endReason', title: t('warnings.endReason'), cell: ({ endReason }) => endReason && t(warningEndReasons.words[endReason]) },
   ]
   return (
@@ -82,7 +82,7 @@ function Warnings(): ReactElement {
           { key: 'figure', title: t(state === 'ACTIVE' ? 'warnings.figure' : 'warnings.lastFigure'), cell: ({ summary }) => t(summary) },
           { key: 'threshold', title: t('warnings.threshold'), cell: ({ threshold }) => threshold, number: true, hideWhenNarrow: true },
           { key: 'owner', title: t('warnings.owner'), cell: ({ unitName }) => placeName(unitName), hideWhenNarrow: true },
-          { key: 'raisedAt', title: t('warnings.raisedAt'), cell: ({ raisedAt }) => formatTimestamp(raisedAt) },
+          { key: 'raisedAt', title: t('warnings.raisedAt'), cell: ({ raisedAt }) => dateTimeText(raisedAt) },
           ...(state === 'ENDED' ? endColumns : []),
         ]}
         // The action panel has its own frame.

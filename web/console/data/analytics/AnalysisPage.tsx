@@ -9,10 +9,10 @@ import { describePeriod } from '#contract/data/figures'
 import { displays, type Question } from '#contract/data/question'
 import { drillInto } from '../../../shared/data/analytics/questions.ts'
 import { useAnswer } from '../../../shared/data/analytics/useAnswer.ts'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { AnswerActions } from './AnswerActions.tsx'
@@ -126,7 +126,7 @@ function Result({ question: edited, saved, onQuestion }: ResultProps): ReactElem
                 )}
               </div>
               <AnswerView question={question} answer={answer} withTable onOpenUnit={(unitId) => onQuestion(drillInto(edited, unitId))} />
-              <p className="answer-note">{t('analytics.footer', { time: formatTimestamp(answer.asOf) })}</p>
+              <p className="answer-note">{t('analytics.footer', { time: dateTimeText(answer.asOf) })}</p>
             </section>
           )
         }}

@@ -6,10 +6,10 @@ import { getModel, locateRecords } from '#contract/data/analytics'
 import { createFigureLookup, describeComparison, describePeriod, figureLabels, formatFigure, nameOf, unitOf } from '#contract/data/figures'
 import type { Answer, Question } from '#contract/data/question'
 import { type CellAddress, narrowQuestion } from '../../../shared/data/analytics/questions.ts'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { usePermittedPages } from '../../ui/permissions.ts'
@@ -50,7 +50,7 @@ export function FigureDialog({ question, answer, cell, onClose }: FigureDialogPr
             ...groups,
             answer.conditions.length > 0 && [t('analytics.filters'), answer.conditions.map((each) => t(each)).join('；')],
             [t('analytics.source'), sources.map(({ label }) => t(label)).join('、')],
-            [t('analytics.asOf'), formatTimestamp(answer.asOf)],
+            [t('analytics.asOf'), dateTimeText(answer.asOf)],
           ]}
         />
         {narrowed === undefined ? <p className="quiet">{t('analytics.records.noList')}</p> : <RecordsLink question={narrowed} />}

@@ -3,10 +3,10 @@ import type { ReactElement } from 'react'
 import { Link } from 'wouter'
 import { getModel } from '#contract/data/analytics'
 import { createQuestion } from '../../../shared/data/analytics/questions.ts'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -52,7 +52,7 @@ export function MetricLibraryPage(): ReactElement {
                   [t('analytics.timeBasis'), t(subject.isStock ? 'analytics.stock' : 'analytics.flow')],
                   [t('analytics.dimensions'), subject.dimensions.map(({ label }) => t(label)).join('、')],
                   [t('analytics.source'), subject.sources.map(({ label }) => t(label)).join('、')],
-                  [t('analytics.asOf'), subject.asOf === null ? t('analytics.onFirstUse') : formatTimestamp(subject.asOf)],
+                  [t('analytics.asOf'), subject.asOf === null ? t('analytics.onFirstUse') : dateTimeText(subject.asOf)],
                   [t('analytics.key'), id],
                 ]}
               />

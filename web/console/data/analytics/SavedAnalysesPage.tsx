@@ -11,10 +11,10 @@ import {
   pinTargets,
   putAnalysis,
 } from '#contract/data/analytics'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -51,7 +51,7 @@ export function SavedAnalysesPage(): ReactElement {
           hideWhenNarrow: true,
           cell: ({ unitName, authorName }) => `${placeName(unitName)} ${authorName}`,
         },
-        { key: 'saved', title: t('analytics.savedAt'), hideWhenNarrow: true, cell: ({ savedAt }) => formatTimestamp(savedAt) },
+        { key: 'saved', title: t('analytics.savedAt'), hideWhenNarrow: true, cell: ({ savedAt }) => dateTimeText(savedAt) },
       ]}
       renderActions={() => (
         <Button type="primary" onClick={() => navigate('/analysis')}>

@@ -5,10 +5,11 @@ import { Link } from 'wouter'
 import { analysisAudiences, listAnalyses } from '#contract/data/analytics'
 import { type ApiKey, getOpenDataset, getSharedDataset, listApiKeys, putApiKey, revokeApiKey } from '#contract/data/sharing'
 import { buildApiUrl } from '../../../shared/client.ts'
-import { formatDate, formatTimestamp } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { dayAfter } from '../../../shared/months.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { newIdFor, useDraft } from '../../../shared/form/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -46,7 +47,7 @@ export function SharingPage(): ReactElement {
           key: 'used',
           title: t('analytics.keys.lastUsed'),
           hideWhenNarrow: true,
-          cell: ({ lastUsedAt }) => (lastUsedAt === null ? '—' : formatTimestamp(lastUsedAt)),
+          cell: ({ lastUsedAt }) => dateTimeText(lastUsedAt),
         },
       ]}
       adds={{ words: t('analytics.keys.new'), newId: () => newIdFor('apiKey') }}

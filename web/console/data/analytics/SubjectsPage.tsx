@@ -7,10 +7,10 @@ import { defaultPeriod, trendPeriodOf } from '#contract/data/periods'
 import type { Question } from '#contract/data/question'
 import { createQuestion } from '../../../shared/data/analytics/questions.ts'
 import { useAnswer } from '../../../shared/data/analytics/useAnswer.ts'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { printView } from '../../../shared/print.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { KeyFigures } from '../../ui/KeyFigures.tsx'
 import { TabLinks } from '../../ui/TabLinks.tsx'
@@ -59,7 +59,7 @@ function Dashboard({ subject: { key, isStock, metrics: all, dashboard } }: { sub
     <>
       <div className="overview-scope">
         {request.data && <ScopeTrail answer={request.data} onOpenUnit={openUnit} />}
-        {request.data && <span className="quiet">{t('analytics.updated', { time: formatTimestamp(request.data.asOf) })}</span>}
+        {request.data && <span className="quiet">{t('analytics.updated', { time: dateTimeText(request.data.asOf) })}</span>}
         <PeriodField period={period} onPeriod={(next) => address.set({ period: periodText(next) })} />
         <Button onClick={printView}>{t('analytics.print')}</Button>
       </div>

@@ -5,9 +5,9 @@ import { type ReactElement, useState } from 'react'
 import { type MonthRange, type Period, unitDimensions } from '#contract/data/question'
 import { formLimits, getBriefing, listForms, type ReportForm, uploadForm } from '#contract/data/reporting'
 import { call, callForFile, Problem } from '../../../shared/client.ts'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction, useOperation } from '../../../shared/query.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { FileButton } from '../../ui/field/FileButton.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -42,7 +42,7 @@ export function ReportFormsPage(): ReactElement {
         { key: 'level', title: t('reporting.level'), cell: ({ level }) => t(unitDimensions.words[level]) },
         { key: 'computed', title: t('reporting.computedColumns'), number: true, cell: (form) => count(form, 'METRIC') },
         { key: 'asked', title: t('reporting.askedColumns'), number: true, cell: (form) => count(form, 'ASKED') },
-        { key: 'saved', title: t('analytics.savedAt'), hideWhenNarrow: true, cell: ({ savedAt }) => formatTimestamp(savedAt) },
+        { key: 'saved', title: t('analytics.savedAt'), hideWhenNarrow: true, cell: ({ savedAt }) => dateTimeText(savedAt) },
       ]}
       renderActions={(open) => (
         <FileButton

@@ -6,6 +6,7 @@ import { listMembers } from '#contract/directory/members'
 import { addTranslations, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../../shared/form/draft.ts'
+import { dateText } from '../../ui/dates.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { SearchField } from '../../ui/field/SearchField.tsx'
 import { DataTable } from '../../ui/list/DataTable.tsx'
@@ -40,13 +41,13 @@ export function MemberMerges({ organisationId, member }: MemberMergesProps): Rea
     <>
       {merges.map(({ id, on, byName, duplicateName: name, duplicateIdentityMasked: number, undone }) => (
         <p key={id}>
-          {t('memberMerge.merged', { day: on, name, number, by: byName })}
+          {t('memberMerge.merged', { day: dateText(on), name, number, by: byName })}
           {undone === null ? (
             <Button type="link" size="small" onClick={() => setUndoingId(id)}>
               {t('memberMerge.undo')}
             </Button>
           ) : (
-            t('memberMerge.undone', { day: undone.on, by: undone.byName })
+            t('memberMerge.undone', { day: dateText(undone.on), by: undone.byName })
           )}
         </p>
       ))}

@@ -5,6 +5,7 @@ import { formatMonthOnly } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
+import { dateText } from '../../ui/dates.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
@@ -33,7 +34,7 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
   )
   const isBranchDissolved = Boolean(branch.data?.dissolvedOn)
   const language = useLanguage()
-  const date = (field: MemberDate) => formatMonthOnly(member, field, language) ?? member[field]
+  const date = (field: MemberDate) => formatMonthOnly(member, field, language) ?? dateText(member[field])
   return (
     <div className="stack">
       <p className="member-name">
@@ -56,7 +57,7 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
         {member.stage !== 'FORMER' && (
           <>
             <StatusBadge tone={member.contact === 'IN_CONTACT' ? 'ok' : 'late'}>
-              {t(`console.contactSentence.${member.contact}`, { since: date('lostContactSince') ?? '—' })}
+              {t(`console.contactSentence.${member.contact}`, { since: date('lostContactSince') })}
             </StatusBadge>
             <StatusBadge tone={member.mobility === 'RESIDENT' ? 'ok' : 'accent'}>
               {t(`console.mobilitySentence.${member.mobility}`, { destination: member.flowDestination || '—' })}
@@ -81,7 +82,7 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
           hasContactDetails && member.signIn !== null && [t('console.member.signIn'), t(signIns.words[member.signIn])],
           hasContactDetails && [t('console.member.landline'), member.landline],
           hasContactDetails && [t('console.member.address'), member.address],
-          member.rightsSuspendedUntil !== null && [t('console.member.rightsSuspendedUntil'), member.rightsSuspendedUntil],
+          member.rightsSuspendedUntil !== null && [t('console.member.rightsSuspendedUntil'), dateText(member.rightsSuspendedUntil)],
         ]}
       />
       {may('change:organisation') && (member.branchSince !== null || isBranchDissolved) && <TransferMemberForm member={member} />}

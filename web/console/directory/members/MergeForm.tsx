@@ -8,6 +8,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
 import { useDraft } from '../../../shared/form/draft.ts'
+import { dateText } from '../../ui/dates.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { DataTable } from '../../ui/list/DataTable.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
@@ -30,13 +31,13 @@ function Comparison({ member, other }: Record<'member' | 'other', Member>): Reac
   const items: [label: string, valueOf: (record: Member) => string | null][] = [
     [t('memberMerge.name'), ({ name }) => name],
     [t('console.member.gender'), ({ gender }) => t(genders.words[gender])],
-    [t('console.member.bornOn'), ({ bornOn }) => bornOn],
+    [t('console.member.bornOn'), ({ bornOn }) => dateText(bornOn)],
     [t('console.member.identity'), ({ identityMasked }) => identityMasked.replace(/\*+/, '***')],
     [t('console.member.phone'), ({ phoneMasked }) => phoneMasked],
     [t('memberMerge.branch'), ({ organisationName }) => organisationName],
-    [t('memberMerge.since'), ({ branchSince }) => branchSince],
+    [t('memberMerge.since'), ({ branchSince }) => dateText(branchSince)],
     [t('console.member.axes'), ({ stage }) => t(stages.words[stage])],
-    [t('console.member.joinedOn'), ({ joinedOn }) => joinedOn],
+    [t('console.member.joinedOn'), ({ joinedOn }) => dateText(joinedOn)],
     [t('console.member.signIn'), ({ signIn }) => signIn && (t(signIns.words[signIn]).split(/[：:]/)[0] ?? '')],
   ]
   const rows = items.map(([label, valueOf]) => ({ label, own: valueOf(member) || '—', others: valueOf(other) || '—' }))

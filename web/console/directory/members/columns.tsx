@@ -4,6 +4,7 @@ import { formatMonthOnly } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
+import { dateText } from '../../ui/dates.ts'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
 
@@ -85,7 +86,7 @@ export function useMemberColumns({ children }: { children: number }): Column<Mem
     {
       key: 'joinedOn',
       title: t('console.member.joinedOn'),
-      cell: (row) => formatMonthOnly(row, 'joinedOn', language) ?? row.joinedOn ?? '—',
+      cell: (row) => formatMonthOnly(row, 'joinedOn', language) ?? dateText(row.joinedOn),
     },
     me.zone !== 'intranet' && {
       key: 'phone',

@@ -1,11 +1,12 @@
 /** 媒体库: the videos and audio files of the user's organisation. */
 import type { ReactElement } from 'react'
 import { assetKinds, assetStates } from '#contract/media/library'
-import { formatDate, formatTimestamp } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatTimeMark } from '../../../shared/media/player/timeMarks.ts'
 import { useSession } from '../../../shared/session.tsx'
+import { dateTimeText } from '../../ui/dates.ts'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -47,7 +48,7 @@ export function LibraryPage(): ReactElement {
       cell: ({ licenceEndsOn }) => (licenceEndsOn === null ? '—' : formatDate(licenceEndsOn, language)),
       hideWhenNarrow: true,
     },
-    { key: 'created', title: t('mediaLibrary.createdAt'), cell: ({ createdAt }) => formatTimestamp(createdAt), hideWhenNarrow: true },
+    { key: 'created', title: t('mediaLibrary.createdAt'), cell: ({ createdAt }) => dateTimeText(createdAt), hideWhenNarrow: true },
   ]
   return (
     <ListPage

@@ -2,12 +2,12 @@
 import { CheckCircleOutlined, DisconnectOutlined, SyncOutlined, ToolOutlined } from '@ant-design/icons'
 import type { ReactElement } from 'react'
 import { countTerminals, listTerminals, terminalFaults, terminalStates } from '#contract/media/terminals'
-import { formatTimestamp } from '../../../shared/dates.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { type translate, useT } from '../../../shared/i18n.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
 import { useOperation } from '../../../shared/query.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { KeyFigures } from '../../ui/KeyFigures.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import type { Column } from '../../ui/list/DataTable.tsx'
@@ -34,7 +34,7 @@ const columnsOf = (t: typeof translate): (Column<Terminal> & { title: string })[
     title: t('terminals.state'),
     cell: ({ state }) => <StatusBadge tone={looks[state].tone}>{t(terminalStates.words[state])}</StatusBadge>,
   },
-  { key: 'seenAt', title: t('terminals.seenAt'), cell: (row) => formatTimestamp(row.seenAt) },
+  { key: 'seenAt', title: t('terminals.seenAt'), cell: (row) => dateTimeText(row.seenAt) },
   ...[
     {
       key: 'lineup',
@@ -99,8 +99,8 @@ function TerminalDetail({ terminal }: { terminal: Terminal }): ReactElement {
         facts={[
           ...columnsOf(t).map(({ title, cell }) => [title, cell(terminal)] as const),
           [t('terminals.free'), freeBytes !== null && formatBytes(freeBytes)],
-          [t('terminals.pairedAt'), formatTimestamp(pairedAt)],
-          repairedAt !== null && [t('terminals.repairedAt'), `${formatTimestamp(repairedAt)} ${repairNote ?? ''}`],
+          [t('terminals.pairedAt'), dateTimeText(pairedAt)],
+          repairedAt !== null && [t('terminals.repairedAt'), `${dateTimeText(repairedAt)} ${repairNote ?? ''}`],
         ]}
       />
       <TerminalActions terminal={terminal} />

@@ -5,15 +5,15 @@ import type { ReturnsOf } from '#contract/operation'
 import { getTransferFile, importTransferFile, listTransfers, transferFiles } from '#contract/membership/transfers'
 import { useCanOpenCase } from '../../../shared/core/cases/useCanOpenCase.ts'
 import { callForFile } from '../../../shared/client.ts'
-import { formatDate } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useFileDownload } from '../../../shared/download.ts'
 import '../../../shared/membership/transfers/translations.ts'
 import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
 import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
+import { dateText } from '../../ui/dates.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import '../../ui/list/filterTranslations.ts'
@@ -97,8 +97,6 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
 function useColumns(): Column<Row>[] {
   const t = useT()
   const localize = useLocalize()
-  const language = useLanguage()
-  const day = (value: string | null) => (value === null ? '—' : formatDate(value, language))
   return [
     { key: 'name', title: t('transfers.name'), cell: ({ name }) => <b>{name}</b> },
     { key: 'from', title: t('listFilters.origin'), cell: ({ from }) => placeName(from) },
@@ -117,8 +115,8 @@ function useColumns(): Column<Row>[] {
         </>
       ),
     },
-    { key: 'due', title: t('transfers.due'), cell: ({ due }) => day(due), hideWhenNarrow: true },
-    { key: 'validUntil', title: t('transfers.validUntil'), cell: ({ validUntil }) => day(validUntil), hideWhenNarrow: true },
+    { key: 'due', title: t('transfers.due'), cell: ({ due }) => dateText(due), hideWhenNarrow: true },
+    { key: 'validUntil', title: t('transfers.validUntil'), cell: ({ validUntil }) => dateText(validUntil), hideWhenNarrow: true },
   ]
 }
 

@@ -4,6 +4,7 @@ import { countSavings, listSavings } from '#contract/public-services/savings'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { arithmeticOf, confidenceOf, inYuan } from '../../../shared/public-services/ratings/translations.ts'
+import { dateText } from '../../ui/dates.ts'
 import { FigureCard, KeyFigures } from '../../ui/KeyFigures.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
@@ -74,7 +75,7 @@ function CaseSavings({ input }: Pick<ViewProps, 'input'>) {
           columns={[
             { key: 'what', title: t('ratings.saved.each'), cell: ({ words }) => t(words) },
             { key: 'number', title: t('console.cases.number'), cell: ({ number }) => numberInParts(number), hideWhenNarrow: true },
-            { key: 'day', title: t('ratings.saved.day'), cell: ({ closedOn }) => closedOn },
+            { key: 'day', title: t('ratings.saved.day'), cell: ({ closedOn }) => dateText(closedOn) },
             { key: 'sum', title: t('ratings.saved.arithmetic'), cell: arithmeticOf },
             { key: 'version', title: t('ratings.saved.version'), cell: ({ cost }) => cost.version, hideWhenNarrow: true },
             { key: 'fen', title: t('ratings.saved.amount'), number: true, cell: ({ fen }) => inYuan(fen) },

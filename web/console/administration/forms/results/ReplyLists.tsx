@@ -6,10 +6,10 @@ import { remindMissingUnits } from '#contract/administration/formFollowUp'
 import type { ReturnsOf } from '#contract/operation'
 import { compileDesign, type DesignField, type FormDesign, wordingOf } from '#procedures'
 import { formatReplyAnswer, ReplyAnswers } from '../../../../shared/administration/forms/ReplyView.tsx'
-import { formatTimestamp } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../../shared/query.ts'
+import { dateText, dateTimeText } from '../../../ui/dates.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import type { Column } from '../../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../../ui/list/ExportListButton.tsx'
@@ -50,7 +50,7 @@ export function ReplyList({ form, period, isWithheld }: ListProps & { isWithheld
     ...(period === undefined ? periodColumns(request.data?.items) : []),
     { key: 'sender', title: t('formDesigner.sender'), cell: ({ senderName }) => senderName },
     { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },
-    { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => submittedAt && formatTimestamp(submittedAt) },
+    { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => dateTimeText(submittedAt) },
   ]
   const fieldIn = (version: number, key: string): DesignField | undefined => designOf(version).fields.find((field) => field.key === key)
   function formatCell({ version, answers, earlierMeaningKeys }: ReplyRow, key: string): string {
@@ -112,14 +112,14 @@ export function MissingUnits({ form, period, mayRemind }: ListProps & { mayRemin
     { key: 'name', title: t('formDesigner.unit'), cell: ({ name }) => name },
     ...(period === undefined
       ? []
-      : [{ key: 'period', title: t('formDesigner.period'), cell: () => t('formDesigner.periodOf', { day: period }) }]),
+      : [{ key: 'period', title: t('formDesigner.period'), cell: () => t('formDesigner.periodOf', { day: dateText(period) }) }]),
     {
       key: 'account',
       title: t('formDesigner.account'),
       cell: ({ hasAccount, canSignIn }) =>
         t(canSignIn ? 'formDesigner.hasAccount' : hasAccount ? 'formDesigner.notActivated' : 'formDesigner.noAccount'),
     },
-    { key: 'reminded', title: t('formDesigner.remindedOn'), cell: ({ remindedOn }) => remindedOn ?? '—' },
+    { key: 'reminded', title: t('formDesigner.remindedOn'), cell: ({ remindedOn }) => dateText(remindedOn) },
   ]
   const list = { label: t('formDesigner.tabs.missing'), request, columns, idOf: ({ id }: Unit) => id }
   return (

@@ -4,9 +4,9 @@ import { Link, useLocation } from 'wouter'
 import { putForm } from '#contract/administration/forms'
 import type { FormDesign } from '#procedures'
 import type { Problem } from '../../../../shared/client.ts'
-import { formatTimestamp } from '../../../../shared/dates.ts'
 import { translate, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
+import { dateTimeText } from '../../../ui/dates.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { DataTable } from '../../../ui/list/DataTable.tsx'
 import { SplitView } from '../../../ui/list/SplitView.tsx'
@@ -66,7 +66,7 @@ export function Versions({ form }: { form: OfficeForm }): ReactElement {
                 cell: ({ version }) =>
                   t(version === form.liveVersion ? 'formDesigner.liveVersion' : 'formDesigner.versionName', { version }),
               },
-              { key: 'at', title: t('formDesigner.publishedAt'), cell: ({ publishedAt }) => formatTimestamp(publishedAt) },
+              { key: 'at', title: t('formDesigner.publishedAt'), cell: ({ publishedAt }) => dateTimeText(publishedAt) },
               {
                 key: 'changes',
                 title: t('formDesigner.changes'),

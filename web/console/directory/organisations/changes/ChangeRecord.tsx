@@ -4,6 +4,7 @@ import { changeKinds, type ChangeRecord as Shape, getOrganisation, seatRoles } f
 import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
+import { dateText } from '../../../ui/dates.ts'
 import { pathTo } from '../../../ui/urls.ts'
 import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 
@@ -54,7 +55,7 @@ function describeChange(change: ChangeRow['change'], t: ReturnType<typeof useT>)
       return [
         [t('console.change.rule'), change.ruleId],
         [t('console.change.reason'), change.reason],
-        [t('console.change.until'), change.until ?? t('console.change.noEnd')],
+        [t('console.change.until'), change.until ? dateText(change.until) : t('console.change.noEnd')],
       ]
     case 'TERM':
       return [

@@ -6,6 +6,7 @@ import { formatDateTime } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
+import { dateText } from '../../../ui/dates.ts'
 import { pathTo } from '../../../ui/urls.ts'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
@@ -103,8 +104,8 @@ function useChangeColumns(): Column<ChangeRow>[] {
     },
     { key: 'kind', title: t('console.change.kind'), cell: (row) => t(changeKinds.words[row.change.kind]) },
     { key: 'organisation', title: t('console.change.organisation'), cell: (row) => placeName(row.organisationName) },
-    { key: 'decided', title: t('console.change.decidedOn'), cell: (row) => row.decidedOn, hideWhenNarrow: true },
-    { key: 'effective', title: t('console.change.effectiveOn'), cell: (row) => row.effectiveOn },
+    { key: 'decided', title: t('console.change.decidedOn'), cell: (row) => dateText(row.decidedOn), hideWhenNarrow: true },
+    { key: 'effective', title: t('console.change.effectiveOn'), cell: (row) => dateText(row.effectiveOn) },
     { key: 'by', title: t('console.change.byName'), cell: (row) => row.byName, hideWhenNarrow: true },
     { key: 'at', title: t('console.change.at'), cell: (row) => formatDateTime(row.at, language), hideWhenNarrow: true },
   ]

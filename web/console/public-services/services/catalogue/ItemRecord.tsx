@@ -8,6 +8,7 @@ import { getItem } from '#contract/public-services/services'
 import { itemStatuses } from '#procedures/services'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
+import { dateText } from '../../../ui/dates.ts'
 import { useToday } from '../../../ui/field/today.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { usePermission } from '../../../ui/permissions.ts'
@@ -109,7 +110,7 @@ function Versions({ version: currentVersion, versions }: ItemDetail) {
           return (
             <li key={version}>
               <p className="apart">
-                <b>{t('catalogue.version', { version, day: from })}</b>
+                <b>{t('catalogue.version', { version, day: dateText(from) })}</b>
                 <StatusBadge tone={versionStatus === 'holds' ? 'ok' : versionStatus === 'ahead' ? 'wait' : 'calm'}>
                   {t(`catalogue.stands.${versionStatus}`)}
                 </StatusBadge>

@@ -5,6 +5,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { deleteStandard, type listStandards, standardKinds, standardStates } from '#contract/public-services/standards'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
+import { dateText } from '../../../ui/dates.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 
@@ -37,8 +38,8 @@ export function StandardDetail({ agencyId, row, isEditable, onOpen }: StandardDe
           row.national !== null && [t('standards.national'), t(row.national)],
           isStored && [t('standards.text'), row.text],
           isStored && [t('standards.source'), row.source],
-          isStored && [t('standards.from'), row.from],
-          isStored && [t('standards.until'), row.until ?? t('standards.noEnd')],
+          isStored && [t('standards.from'), dateText(row.from)],
+          isStored && [t('standards.until'), row.until ? dateText(row.until) : t('standards.noEnd')],
         ]}
       />
       {isEditable && (

@@ -8,6 +8,7 @@ import { usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { newIdFor } from '../../../../shared/form/draft.ts'
+import { dateText } from '../../../ui/dates.ts'
 import { useToday } from '../../../ui/field/today.ts'
 import type { Column } from '../../../ui/list/DataTable.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
@@ -30,8 +31,8 @@ function useColumns(): Column<StandardRow>[] {
     { key: 'area', title: t('standards.area'), cell: ({ areaName }) => areaName },
     { key: 'text', title: t('standards.text'), cell: ({ text }) => text, hideWhenNarrow: true },
     { key: 'source', title: t('standards.source'), cell: ({ source }) => source, hideWhenNarrow: true },
-    { key: 'from', title: t('standards.from'), cell: ({ from }) => from, hideWhenNarrow: true },
-    { key: 'until', title: t('standards.until'), cell: ({ until }) => until, hideWhenNarrow: true },
+    { key: 'from', title: t('standards.from'), cell: ({ from }) => dateText(from), hideWhenNarrow: true },
+    { key: 'until', title: t('standards.until'), cell: ({ until }) => dateText(until), hideWhenNarrow: true },
     {
       key: 'state',
       title: t('standards.state'),
