@@ -52,10 +52,11 @@ export const blankEmptyRows = (answer: Answer): Answer => ({
 /** Returns the unit to show after a value; empty for a share. */
 export const unitOf = ({ unit, format }: MetricInfo, language: Language): string => (format === 'percent' ? '' : unit[language])
 
-/** Returns a metric's name with its unit, such as 党员数（名）. */
+/** Returns a metric's name with its unit, such as 党员数（名）, unless the name says the unit, as 学时 and 应到人次 do. */
 export function headingOf(metric: MetricInfo, language: Language): string {
   const [label, unit] = [metric.label[language], unitOf(metric, language)]
-  return unit === '' ? label : language === 'zh' ? `${label}（${unit}）` : `${label} (${unit})`
+  if (unit === '' || (unit.length > 1 && label.toLowerCase().includes(unit))) return label
+  return language === 'zh' ? `${label}（${unit}）` : `${label} (${unit})`
 }
 
 /** Returns the change as a share of the earlier figure, or for a rate as a difference. Null if there is nothing to compare with. */

@@ -407,7 +407,7 @@ export const auditNames = {
   'floating.registration.passSet': { zh: '暂停、恢复或吊销活动证', en: 'Suspend, resume or revoke a pass' },
   'floating.registration.registered': { zh: '登记外出党员', en: 'Register a floating member' },
   'floating.registration.stepped': { zh: '办理流动党员事项', en: 'Process registration' },
-  'floating.trustedKey.opened': { zh: '启用发证密钥', en: 'Activate issuer key' },
-  'floating.trustedKey.partner': { zh: '登记省外互认密钥', en: 'Register partner province key' },
-  'floating.trustedKey.withdrawn': { zh: '停用密钥', en: 'Withdraw a key' },
+  'floating.trustedKey.opened': { zh: '启用发证授权', en: 'Activate issuer key' },
+  'floating.trustedKey.partner': { zh: '登记互认省份', en: 'Register partner province key' },
+  'floating.trustedKey.withdrawn': { zh: '撤销发证授权', en: 'Withdraw a key' },
 }

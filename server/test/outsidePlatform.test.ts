@@ -136,7 +136,7 @@ test('a member reports to a host elsewhere in the province, attends there and is
   const destination = { areaCode: '610303', place: '', unit: '', fixed: true }
   await branch.who.call(putRegistration, { params, body: { memberId, reason: 'WORK', destination, outOn: '2026-02-01' } })
   const keyTasks = async () => (await department.who.call(listMyTasks)).items.filter(({ kind }) => kind === 'floating.issuerKey')
-  expect(await keyTasks()).toMatchObject([{ title: { zh: '镇党委的发证密钥待启用' } }])
+  expect(await keyTasks()).toMatchObject([{ title: { zh: '镇党委的发证授权待启用' } }])
   await department.who.call(rotateIssuerKey, { params: { organisationId: committee.at.id, keyId: randomUUID() } })
   expect(await keyTasks()).toEqual([])
   await member.call(takeMyStep, {

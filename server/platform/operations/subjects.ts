@@ -51,6 +51,8 @@ export type Metric = Named & {
   format?: 'count' | 'decimal' | 'money' | 'percent'
   /** The two metrics whose names together mean this one, such as a type and a rate. The question builder offers it once the first is chosen. */
   combines?: readonly [string, string]
+  /** The ratio that this metric only serves to calculate. The question builder offers it once that is chosen. */
+  detailOf?: string
 } & (
     | ({
         where?: FactFilter

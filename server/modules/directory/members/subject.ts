@@ -211,7 +211,9 @@ export const membersSubject: Subject = {
       ratio: ['totalAge', 'members'],
     },
     totalAge: {
-      label: { zh: '年龄总和', en: 'Sum of ages' },
+      label: { zh: '年龄合计', en: 'Sum of ages' },
+      aliases: ['年龄总和'],
+      detailOf: 'averageAge',
       unit: { zh: '岁', en: 'years' },
       definition: { zh: '期末党员的周岁之和，用于计算平均年龄。', en: 'The sum of the members’ completed years, for the average age.' },
       format: 'decimal',

@@ -30,11 +30,11 @@ export async function listIssuerKeyTasks(ctx: Context): Promise<Task[]> {
       key: `floating ${post.node.id} issuerKey`,
       kind: 'floating.issuerKey',
       title: {
-        zh: `${first.name}${others > 0 ? `等${waiting.length}个党委` : ''}的发证密钥待启用`,
+        zh: `${first.name}${others > 0 ? `等${waiting.length}个党委` : ''}的发证授权待启用`,
         en: `Issuer key needed: ${first.name}${others > 0 ? ` and ${others} more` : ''}`,
       },
       note: { zh: '有流动党员待领活动证，启用后党委才能发证。', en: 'Floating members are waiting for passes, which need this key.' },
-      act: { zh: '启用密钥', en: 'Activate key' },
+      act: { zh: '启用授权', en: 'Activate key' },
       href: `/console/o/${first.id}/floating/keys`,
       postId: post.id,
       since: null,

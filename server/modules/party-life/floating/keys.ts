@@ -85,7 +85,7 @@ export async function getIssuerSigner(ctx: Context, secrets: Secrets, committee:
     throw new DomainError('ISSUER_KEY_NEEDED', {
       status: 409,
       sentence: {
-        zh: `${committee.name}暂无发证密钥，请联系组织部管理员在“发证密钥”中启用。`,
+        zh: `${committee.name}暂无发证授权，请联系组织部管理员在“发证授权”中启用。`,
         en: `${committee.name} has no issuer key. Ask the organisation department to activate one.`,
       },
     })
@@ -111,7 +111,7 @@ export async function withdrawKey(
   if (purpose === 'ROOT' && kid === certifiers[0]?.publicKey.kid) {
     throw domainError(
       'WRONG_STATE',
-      '该根密钥使用中，请联系系统管理员更换后再停用。',
+      '该省级授权使用中，请联系系统管理员更换根密钥后再撤销。',
       'This root key is in use. Ask the system administrator to replace it first.',
     )
   }

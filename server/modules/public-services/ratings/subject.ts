@@ -156,6 +156,7 @@ export const servicesSubject: Subject = {
     },
     days: {
       label: { zh: '办理总天数', en: 'Total days to close' },
+      detailOf: 'averageDays',
       unit: { zh: '天', en: 'days' },
       definition: {
         zh: '期内办结件从受理到办结的自然日之和，当日办结计 0 天。',

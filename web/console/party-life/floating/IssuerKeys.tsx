@@ -1,5 +1,5 @@
 /**
- * Issuer keys and trust list (发证密钥和信任名单). The organisation department creates and rotates the keys that sign passes. The province
+ * Issuer keys and trust list (发证授权和信任名单). The organisation department creates and rotates the keys that sign passes. The province
  * also sees its root keys and its partners' keys. A key that has leaked, or whose agreement ends, is withdrawn as of a given time.
  */
 import { Button } from 'antd'

@@ -56,8 +56,8 @@ export function getMetric(subject: Subject, key: string): Metric {
 
 export function describeMetric(subject: Subject, key: string): MetricInfo {
   const metric = getMetric(subject, key)
-  const { label, unit, definition, format = 'count' } = metric
-  return { key, label, unit, definition, format, isAdditive: 'sum' in metric, ...(metric.combines && { detailOf: metric.combines[0] }) }
+  const { label, unit, definition, format = 'count', detailOf = metric.combines?.[0] } = metric
+  return { key, label, unit, definition, format, isAdditive: 'sum' in metric, ...(detailOf !== undefined && { detailOf }) }
 }
 
 const standingBands = [0, 5, 10, 20, 30, 40, 50].map((min, n, all): DimensionValue => {
@@ -224,7 +224,7 @@ export async function planQuestion(ctx: Context, question: Question, county: str
   const plan = { subject, metricKeys, dimensions, filters: question.filters, conditions, months }
   const { share, selection } = question
   if (selection !== undefined && dimensions.length === 0)
-    throw invalid('selection', '排序或按数值筛选前，请先选择分组维度。', 'Choose a dimension whose values are to be ordered or selected.')
+    throw invalid('selection', '排序或按数值筛选前，请先选择分组方式。', 'Choose a dimension whose values are to be ordered or selected.')
   if (share === undefined) return plan
   const { label, values } = await getOwnDimension(share.dimension, 'share')
   return {
