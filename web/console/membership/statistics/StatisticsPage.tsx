@@ -74,7 +74,7 @@ function SummaryView({ params, toolbar }: { params: Params; toolbar: ReactNode }
     <SplitView
       list={
         <>
-          <div className="toolbar">
+          <div className="toolbar list-toolbar">
             {toolbar}
             {request.data && <YearStatus year={request.data} />}
           </div>

@@ -44,7 +44,7 @@ export function UnitTablesView({ params, toolbar }: { params: Params; toolbar: R
     <SplitView
       list={
         <>
-          <div className="toolbar">
+          <div className="toolbar list-toolbar">
             {toolbar}
             {table && (
               <NativeSelect

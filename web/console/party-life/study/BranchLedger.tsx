@@ -34,7 +34,7 @@ export function BranchLedger({ organisation }: { organisation: Organisation }) {
   const columns = useColumns(request.data?.items.some(({ importedTenths }) => importedTenths > 0) === true)
   const list = (
     <div className="study-ledger">
-      <div className="toolbar">
+      <div className="toolbar list-toolbar">
         <NativeSelect
           aria-label={t('console.study.year')}
           value={year}

@@ -37,12 +37,14 @@ export function ReportStatistics({ organisationId }: { organisationId: string })
   const repeatColumns = useRepeatColumns(month)
   return (
     <div className="stack">
-      <label className="buttons">
-        {t('reports.numbers.month')}
-        <span>
-          <Input type="month" value={month} onChange={({ target }) => address.set({ month: target.value })} />
-        </span>
-      </label>
+      <div className="toolbar list-toolbar">
+        <label className="buttons">
+          {t('reports.numbers.month')}
+          <span>
+            <Input type="month" value={month} onChange={({ target }) => address.set({ month: target.value })} />
+          </span>
+        </label>
+      </div>
       <QueryBoundary request={request}>
         {({ all, areas, categories, repeats }) => (
           <>
