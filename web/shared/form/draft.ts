@@ -63,6 +63,8 @@ export function clearAllDrafts(): void {
 export interface Draft<Value> extends Edit<Value> {
   /** True if there are unsaved changes. */
   changed: boolean
+  /** True if the draft does not survive a reload. */
+  isInMemory?: boolean
   set: (next: Value) => void
   /** @param part pass a function if the change depends on the latest values, for example after an upload */
   change: (part: Partial<Value> | ((current: Value) => Partial<Value>)) => void
@@ -73,44 +75,45 @@ export interface Draft<Value> extends Edit<Value> {
   clear: (sent?: Value) => void
 }
 
+/** Returns the stored values, or null if there are none. Fields that were not stored come from `saved`. */
+function restore<Value extends object>(name: string, saved: Value): Value | null {
+  const stored = loadDraft(name) as Partial<Value> | null
+  return stored === null ? null : { ...saved, ...stored }
+}
+
 /**
  * Tracks unsaved edits of `saved`.
- * @param name the draft's key, including the record id
+ * @param name the draft's key, including the record id; null stores nothing
  * @param secret fields that stay in memory only and must be typed again after a reload
  */
-export function useDraft<Value extends object>(name: string, saved: Value, secret: readonly (keyof Value)[] = []): Draft<Value> {
-  const [draft, setDraft] = useState<Value | null>(() => {
-    const stored = loadDraft(name) as Partial<Value> | null
-    return stored === null ? null : { ...saved, ...stored }
-  })
+export function useDraft<Value extends object>(name: string | null, saved: Value, secret: readonly (keyof Value)[] = []): Draft<Value> {
+  const [draft, setDraft] = useState(() => (name === null ? null : restore(name, saved)))
   const latest = useRef(draft)
-  const [base, setBase] = useState(() => {
-    const stored = loadDraft(`base.${name}`) as Partial<Value> | null
-    return stored === null ? undefined : { ...saved, ...stored }
-  })
+  const [base, setBase] = useState(() => (name === null ? null : restore(`base.${name}`, saved)))
 
   function store(key: string, value: Value | null): void {
     storeDraft(key, value && Object.fromEntries(Object.entries(value).filter(([field]) => !secret.includes(field as keyof Value))))
   }
 
   function updateBase(next: Value | null): void {
-    store(`base.${name}`, next)
-    setBase(next ?? undefined)
+    if (name !== null) store(`base.${name}`, next)
+    setBase(next)
   }
 
   /** Writes synchronously and not in an effect. Otherwise a page that closes on save would leave its draft behind. */
   function update(next: Value | null): void {
     if (next === null || latest.current === null) updateBase(next && saved)
     latest.current = next
-    store(name, next)
-    if (next === null) releaseNewId(name)
+    if (name !== null) store(name, next)
+    if (name !== null && next === null) releaseNewId(name)
     setDraft(next)
   }
 
   return {
     value: draft ?? saved,
     changed: draft !== null,
-    base,
+    isInMemory: name === null,
+    base: base ?? undefined,
     saved,
     rebase(value, nextBase) {
       update(value)
@@ -128,3 +131,6 @@ export function useDraft<Value extends object>(name: string, saved: Value, secre
     },
   }
 }
+
+/** Like `useDraft`, but nothing goes to the browser's storage, so the values may hold credentials or identity numbers. */
+export const useMemoryDraft = <Value extends object>(saved: Value): Draft<Value> => useDraft(null, saved)

@@ -1,12 +1,12 @@
-/** A form for an outside service's credentials, with a test button. Unlike the standard form it keeps no draft, because it holds secrets. */
-import { Alert, Button, Card, Flex, Form, Input } from 'antd'
-import { type ReactElement, type ReactNode, useId, useState } from 'react'
+/** A form for an outside service's credentials, with a test button. Its draft stays in memory, because it holds secrets. */
+import { Alert, Button, Card, Input } from 'antd'
+import { type ReactElement, type ReactNode, useState } from 'react'
 import type { z } from 'zod'
 import type { TestResult } from '#contract/administration/integrations'
-import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
-import { useMemoryDraft } from '../../ui/field/useMemoryDraft.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { useMemoryDraft } from '../../../shared/form/draft.ts'
 import '../sms/sms.css'
 
 export interface CredentialField<Name extends string> {
@@ -22,7 +22,7 @@ export interface CredentialField<Name extends string> {
   /** The form does not show it, but sends it and names it in a conflict. */
   isHidden?: boolean
   /** Replaces the text input. */
-  render?: (props: { id: string; value: string; onChange: (value: string) => void }) => ReactNode
+  render?: (props: { value: string; onChange: (value: string) => void }) => ReactElement<object>
 }
 
 interface CredentialsFormProps<Name extends string> {
@@ -46,7 +46,6 @@ export function CredentialsForm<Name extends string>({
   children,
 }: CredentialsFormProps<Name>): ReactElement {
   const t = useT()
-  const formId = useId()
   const draft = useMemoryDraft<Record<string, string | number | undefined>>({
     ...Object.fromEntries(fields.map(({ name }) => [name, saved?.[name] ?? ''])),
     version,
@@ -71,7 +70,6 @@ export function CredentialsForm<Name extends string>({
     draft.clear()
     setResult({ ok: true, text: t('integrations.form.saved') })
   }
-  const problem = saving.problem ?? testing.problem
   // A secret needs no label: its stored value is never loaded, so it cannot conflict.
   const labels = Object.fromEntries(
     fields
@@ -79,9 +77,8 @@ export function CredentialsForm<Name extends string>({
       .map(({ name, label, format }) => [name, format ? { label, format: (value: unknown) => format(String(value)) } : label]),
   )
 
-  function renderField({ name, label, hint, isSecret, isMultiline, disabled, render }: CredentialField<Name>): ReactElement {
-    const help = saving.problem?.of(`body.${name}`) ?? saving.problem?.of(`path.${name}`)
-    const control = { id: `${formId}${name}`, value: valueOf(name), onChange: (value: string) => draft.change({ [name]: value }) }
+  function renderControl({ name, isSecret, isMultiline, disabled, render }: CredentialField<Name>): ReactElement<object> {
+    const control = { value: valueOf(name), onChange: (value: string) => draft.change({ [name]: value }) }
     const input = {
       ...control,
       disabled,
@@ -91,36 +88,38 @@ export function CredentialsForm<Name extends string>({
       onChange: ({ target }: { target: { value: string } }) => control.onChange(target.value),
     }
     return (
-      <Form.Item key={name} label={label} extra={hint} htmlFor={control.id} {...(help !== undefined && { help, validateStatus: 'error' })}>
-        {render?.(control) ??
-          (isMultiline ? <Input.TextArea rows={3} {...input} /> : <Input type={isSecret ? 'password' : 'text'} {...input} />)}
-      </Form.Item>
+      render?.(control) ??
+      (isMultiline ? <Input.TextArea rows={3} {...input} /> : <Input type={isSecret ? 'password' : 'text'} {...input} />)
     )
   }
 
+  const shown = fields.filter(({ isHidden }) => isHidden !== true)
   return (
     <Card>
-      <Form layout="vertical" onFinish={() => void save().catch(() => {})}>
-        <div className="sms-fields">{fields.filter(({ isHidden }) => isHidden !== true).map(renderField)}</div>
-        <Flex vertical gap={12}>
-          <EditConflict edit={draft} labels={labels} problem={problem}>
-            {problem && <Alert type={problem.code === 'AGREEMENT_NEEDED' ? 'info' : 'error'} showIcon title={problem.message} />}
-          </EditConflict>
-          {result && <Alert type={result.ok ? 'success' : 'warning'} showIcon title={result.text} />}
-          <Flex gap={8} wrap>
-            <Button type="primary" htmlType="submit" loading={saving.busy}>
-              {t('integrations.form.save')}
-            </Button>
-            {saved !== undefined && (
-              <>
-                <Button loading={testing.busy} disabled={draft.changed} onClick={() => void testing.run(undefined).catch(() => {})}>
-                  {t('integrations.form.test')}
-                </Button>
-                {children}
-              </>
-            )}
-          </Flex>
-        </Flex>
+      <Form
+        className="sms-form"
+        layout="compact"
+        draft={draft}
+        keepsDraft
+        fields={Object.fromEntries(
+          shown.map((each) => [each.name, { type: 'own', label: each.label, hint: each.hint, field: renderControl(each) }] as const),
+        )}
+        conflictLabels={labels}
+        action={{ busy: saving.busy, problem: saving.problem ?? testing.problem }}
+        submitLabel={t('integrations.form.save')}
+        onSend={save}
+        renderMore={() =>
+          saved !== undefined && (
+            <>
+              <Button loading={testing.busy} disabled={draft.changed} onClick={() => void testing.run(undefined).catch(() => {})}>
+                {t('integrations.form.test')}
+              </Button>
+              {children}
+            </>
+          )
+        }
+      >
+        {result && <Alert type={result.ok ? 'success' : 'warning'} showIcon title={result.text} />}
       </Form>
     </Card>
   )

@@ -135,17 +135,15 @@ function MerchantForm({ organisationId, merchant, hasAppSecret, onSaved }: Merch
   const details: Partial<Record<FieldName, Partial<CredentialField<FieldName>>>> = {
     committeeId: {
       format: (id) => knownCommittees.get(id) ?? t('formFields.conflict.changed'),
-      render: ({ id, value, onChange }) =>
+      render: ({ value, onChange }) =>
         !canSearch ? (
           <Select
-            id={id}
             value={value || null}
             options={Array.from(knownCommittees, ([key, label]) => ({ value: key, label }))}
             onChange={onChange}
           />
         ) : (
           <OrganisationField
-            id={id}
             value={value || null}
             valueLabel={value === merchant?.committeeId ? merchant.committeeName : undefined}
             onOrganisation={(chosen) => onChange(chosen ?? '')}
@@ -159,9 +157,8 @@ function MerchantForm({ organisationId, merchant, hasAppSecret, onSaved }: Merch
     appSecret: {
       isSecret: true,
       hint: t('integrations.merchant.appSecretHint'),
-      render: ({ id, value, onChange }) => (
+      render: ({ value, onChange }) => (
         <Input
-          id={id}
           type="password"
           autoComplete="new-password"
           placeholder={hasAppSecret ? t('integrations.form.secretKept') : ''}
@@ -173,8 +170,8 @@ function MerchantForm({ organisationId, merchant, hasAppSecret, onSaved }: Merch
     enabled: { isHidden: true, format: formatFlag },
     h5Enabled: {
       format: formatFlag,
-      render: ({ id, value, onChange }) => (
-        <Checkbox id={id} checked={value === 'true'} onChange={({ target }) => onChange(String(target.checked))}>
+      render: ({ value, onChange }) => (
+        <Checkbox checked={value === 'true'} onChange={({ target }) => onChange(String(target.checked))}>
           {t('integrations.merchant.h5')}
         </Checkbox>
       ),

@@ -1,65 +1,56 @@
 /** The third step: two required administrators and an optional auditor. */
-import { Button, Form, Input } from 'antd'
+import { Input } from 'antd'
 import { roles } from '#contract/roles'
 import { parsePhoneNumber } from '../../../shared/digits.ts'
 import { useT } from '../../../shared/i18n.ts'
+import type { FormState, Question } from '../../../shared/questions.ts'
 
-export const offeredRoles = ['ORG_DEPARTMENT', 'SECURITY_ADMIN', 'AUDITOR'] as const
+const offeredRoles = ['ORG_DEPARTMENT', 'SECURITY_ADMIN', 'AUDITOR'] as const
 
-export function AdministratorFields() {
+type Part = 'name' | 'phone' | 'password' | 'repeated'
+type Key = `administrators.${number}.${Part}`
+
+/** The keys are the paths in the request body, so that the server's errors reach their fields. */
+export type AdministratorValues = { hasAuditor: boolean } & Partial<Record<Key, string>>
+
+const keyOf = (index: number, part: Part): Key => `administrators.${index}.${part}`
+
+/** The values that a stored draft must leave out. */
+export const passwordKeys: readonly Key[] = offeredRoles.flatMap((_role, index) => [keyOf(index, 'password'), keyOf(index, 'repeated')])
+
+/** Returns the step's groups of fields, their errors, and the administrators to send. */
+export function useAdministratorFields({ value, change }: FormState<AdministratorValues>) {
   const t = useT()
-  const form = Form.useFormInstance()
-  const sameAsPassword = (index: number) => ({
-    validator: (_rule: unknown, value: string | undefined) =>
-      value === form.getFieldValue(['administrators', index, 'password'])
-        ? Promise.resolve()
-        : Promise.reject(new Error(t('setup.person.differs'))),
+  const textOf = (index: number, part: Part): string => value[keyOf(index, part)] ?? ''
+  const administrators = offeredRoles
+    .filter((role) => role !== 'AUDITOR' || value.hasAuditor)
+    .map((role, index) => ({ role, name: textOf(index, 'name'), phone: textOf(index, 'phone'), password: textOf(index, 'password') }))
+
+  const groups = administrators.map(({ role, phone }, index) => {
+    const changePhone = (text: string) => change({ [keyOf(index, 'phone')]: parsePhoneNumber(text) })
+    const fields: Record<string, Question<object>> = {
+      [keyOf(index, 'name')]: { type: 'text', label: t('setup.person.name'), longest: 40 },
+      [keyOf(index, 'phone')]: {
+        type: 'own',
+        label: t('setup.person.phone'),
+        field: <Input type="tel" autoComplete="off" value={phone} onChange={({ target }) => changePhone(target.value)} />,
+      },
+      [keyOf(index, 'password')]: {
+        type: 'password',
+        label: t('setup.person.password'),
+        hint: t('setup.person.passwordRule'),
+        longest: 200,
+      },
+      [keyOf(index, 'repeated')]: { type: 'password', label: t('setup.person.repeated'), longest: 200 },
+    }
+    return { title: t(roles[role]), note: t(`setup.person.duty.${role}`), fields }
   })
-  return (
-    <Form.List name="administrators">
-      {(fields, { add, remove }) => (
-        <>
-          {fields.map(({ key, name: index }) => {
-            const role = offeredRoles[index] ?? 'AUDITOR'
-            return (
-              <fieldset key={key} className="wizard-person">
-                <legend>{t(roles[role])}</legend>
-                <p className="quiet">{t(`setup.person.duty.${role}`)}</p>
-                <div className="wizard-pair">
-                  <Form.Item name={[index, 'name']} label={t('setup.person.name')} rules={[{ required: true, whitespace: true, max: 40 }]}>
-                    <Input autoComplete="off" />
-                  </Form.Item>
-                  <Form.Item
-                    name={[index, 'phone']}
-                    label={t('setup.person.phone')}
-                    normalize={parsePhoneNumber}
-                    rules={[{ required: true, pattern: /^1\d{10}$/, message: t('setup.person.phoneRule') }]}
-                  >
-                    <Input type="tel" autoComplete="off" />
-                  </Form.Item>
-                  <Form.Item
-                    name={[index, 'password']}
-                    label={t('setup.person.password')}
-                    rules={[{ required: true, min: 10, max: 200, message: t('setup.person.passwordRule') }]}
-                  >
-                    <Input type="password" autoComplete="new-password" placeholder={t('setup.person.passwordRule')} />
-                  </Form.Item>
-                  <Form.Item name={[index, 'repeated']} label={t('setup.person.repeated')} required rules={[sameAsPassword(index)]}>
-                    <Input type="password" autoComplete="new-password" />
-                  </Form.Item>
-                </div>
-              </fieldset>
-            )
-          })}
-          <Form.Item>
-            {fields.length < offeredRoles.length ? (
-              <Button onClick={() => add({})}>{t('setup.person.addAuditor')}</Button>
-            ) : (
-              <Button onClick={() => remove(offeredRoles.length - 1)}>{t('setup.person.removeAuditor')}</Button>
-            )}
-          </Form.Item>
-        </>
-      )}
-    </Form.List>
-  )
+
+  const errors = administrators.flatMap(({ name, phone, password }, index): [Key, string | false][] => [
+    [keyOf(index, 'name'), name.trim() === '' && t('setup.required')],
+    [keyOf(index, 'phone'), !/^1\d{10}$/.test(phone) && t('setup.person.phoneRule')],
+    [keyOf(index, 'password'), password.length < 10 && t('setup.person.passwordShort')],
+    [keyOf(index, 'repeated'), textOf(index, 'repeated') !== password && t('setup.person.differs')],
+  ])
+  return { administrators, groups, errors: Object.fromEntries(errors) }
 }

@@ -1,37 +1,32 @@
 /** The wizard's first three steps, opened by the one-time link before anybody can sign in. They are saved together. */
-import { Alert, Button, Checkbox, Form, Input, Result } from 'antd'
+import { Button, Checkbox, Result } from 'antd'
 import { useEffect, useMemo, useState } from 'react'
 import { signIn } from '#contract/portal/identity'
 import { proposedSignInPolicy } from '#contract/portal/signInPolicy'
 import type { BodyOf } from '#contract/operation'
 import { getSetupOptions, initialise, putLogo } from '#contract/administration/setup'
 import { Logo, refreshBranding } from '../../../shared/branding.tsx'
-import { call, type Problem } from '../../../shared/client.ts'
+import { call } from '../../../shared/client.ts'
 import { deviceId, saveLocal } from '../../../shared/device.ts'
-import { useT, localizedTextOf } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { LanguageSwitch } from '../../../shared/LanguageSwitch.tsx'
 import { useOperation, useAsyncAction } from '../../../shared/query.ts'
 import { SessionGate } from '../../../shared/session.tsx'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { pageTitle } from '../../ui/navigation.ts'
-import { AdministratorFields, offeredRoles } from './AdministratorFields.tsx'
+import { type AdministratorValues, passwordKeys, useAdministratorFields } from './AdministratorFields.tsx'
 import { LogoPicker } from './LogoPicker.tsx'
-import { type Area, TopFields } from './TopFields.tsx'
+import { type Area, type TopValues, useTopFields } from './TopFields.tsx'
 import { steps, Wizard } from './Wizard.tsx'
+import { Field } from '../../ui/field/Field.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 import '../../portal/identity/signInPolicy/translations.ts'
 import './translations.ts'
 
-type Organisation = BodyOf<typeof initialise>['organisation']
-
-interface Values extends Omit<Organisation, 'areaCode'> {
-  areaPath: string[]
-  goLiveOn: string
-  displayName: string
-  hasSignInPolicy: boolean
-  hasPhoneKeys?: boolean
-  administrators: { name: string; phone: string; password: string }[]
-}
+type Values = TopValues & AdministratorValues & { hasSignInPolicy: boolean; hasPhoneKeys: boolean }
+type Administrators = BodyOf<typeof initialise>['administrators']
 
 interface Created {
   organisationId: string
@@ -39,16 +34,10 @@ interface Created {
 }
 
 /** Saves the three steps and signs the first administrator in. */
-async function submit(secret: string, values: Values, logo: File | undefined): Promise<Created> {
+async function submit(secret: string, values: Values, administrators: Administrators, logo: File | undefined): Promise<Created> {
   const { nameFull, shortName, kind, sector, areaPath, goLiveOn, displayName } = values
-  const administrators = values.administrators.map(({ name, phone, password }, index) => ({
-    role: offeredRoles[index] ?? 'AUDITOR',
-    name,
-    phone,
-    password,
-  }))
   const organisation = { nameFull, shortName, kind, sector: kind === 'LOCAL_COMMITTEE' ? 'GOV' : sector, areaCode: areaPath.at(-1) ?? '' }
-  const policy = values.hasSignInPolicy ? { signInPolicy: { ...proposedSignInPolicy, phoneKeys: values.hasPhoneKeys === true } } : {}
+  const policy = values.hasSignInPolicy ? { signInPolicy: { ...proposedSignInPolicy, phoneKeys: values.hasPhoneKeys } } : {}
   const { organisationId } = await call(initialise, { secret, body: { organisation, goLiveOn, displayName, administrators, ...policy } })
   await refreshBranding()
   try {
@@ -76,85 +65,93 @@ function NextStep({ organisationId, logo }: Created) {
 function FirstSteps({ token, areas, onCreated }: { token: string; areas: readonly Area[]; onCreated: (created: Created) => void }) {
   const t = useT()
   const today = useToday()
-  const [form] = Form.useForm<Values>()
+  const draft = useDraft<Values>(
+    'setup.firstRun',
+    {
+      areaPath: [],
+      kind: 'LOCAL_COMMITTEE',
+      sector: 'GOV',
+      nameFull: '',
+      shortName: '',
+      goLiveOn: today,
+      displayName: '',
+      hasAuditor: false,
+      hasSignInPolicy: true,
+      hasPhoneKeys: false,
+    },
+    passwordKeys,
+  )
+  const { value, change } = draft
   const [index, setIndex] = useState(0)
   const [logo, setLogo] = useState<File>()
   const preview = useMemo(() => logo && URL.createObjectURL(logo), [logo])
-  const saving = useAsyncAction((values: Values) => submit(token, values, logo))
+  const topFields = useTopFields(areas, draft)
+  const people = useAdministratorFields(draft)
+  const saving = useAsyncAction(() => submit(token, value, people.administrators, logo))
   const step = steps[index] ?? 'top'
+  const missing = (text: string) => text.trim() === '' && t('setup.required')
 
-  /** Fills in the usual names of a local committee, unless the user has typed their own. */
-  function suggestNames({ name, shortName }: Area): void {
-    const suggestions = { nameFull: name, shortName, displayName: shortName }
-    for (const field of ['nameFull', 'shortName', 'displayName'] as const) {
-      const value = localizedTextOf(`setup.suggestedNames.${field}`).zh.replace('{{area}}', suggestions[field])
-      if (!form.isFieldTouched(field)) form.setFields([{ name: field, value, errors: [], touched: false }])
-    }
+  async function next(): Promise<void> {
+    if (step !== 'administrators') return setIndex(index + 1)
+    const created = await saving.run(undefined)
+    draft.clear()
+    onCreated(created)
   }
 
-  function markRefusedPasswords(problem: Problem): void {
-    for (const person of offeredRoles.keys()) {
-      const message = problem.of(`body.administrators.${person}.password`)
-      if (message !== undefined) form.setFields([{ name: ['administrators', person, 'password'], errors: [message] }])
-    }
-  }
+  const shared = {
+    className: 'wizard-form',
+    layout: 'compact',
+    draft,
+    keepsDraft: true,
+    action: saving,
+    submitLabel: t(step === 'administrators' ? 'setup.create' : 'setup.next'),
+    onSend: next,
+    renderMore: () => index > 0 && <Button onClick={() => setIndex(index - 1)}>{t('setup.previous')}</Button>,
+  } as const
+  const option = (name: 'hasSignInPolicy' | 'hasPhoneKeys', label: string, hint: string) => (
+    <div className="field">
+      <Checkbox checked={value[name]} onChange={({ target }) => draft.set({ ...value, [name]: target.checked })}>
+        {label}
+      </Checkbox>
+      <p className="hint">{hint}</p>
+    </div>
+  )
 
   return (
     <Wizard step={step} isDone={(each) => steps.indexOf(each) < index}>
-      <Form
-        form={form}
-        className="wizard-form"
-        layout="vertical"
-        scrollToFirstError={{ focus: true }}
-        initialValues={{ kind: 'LOCAL_COMMITTEE', sector: 'GOV', goLiveOn: today, administrators: [{}, {}], hasSignInPolicy: true }}
-        onFinish={() =>
-          step === 'administrators'
-            ? void saving.run(form.getFieldsValue(true) as Values).then(onCreated, markRefusedPasswords)
-            : setIndex(index + 1)
-        }
-      >
-        {step === 'top' && <TopFields areas={areas} onArea={suggestNames} />}
-        {step === 'branding' && (
-          <>
-            <Form.Item name="displayName" label={t('setup.displayName')} rules={[{ required: true, whitespace: true, max: 16 }]}>
-              <Input />
-            </Form.Item>
-            <Form.Item label={t('setup.logo.label')} extra={t('setup.logo.hint')}>
-              <LogoPicker
-                preview={preview === undefined ? <Logo size={56} /> : <img src={preview} alt="" height="56" />}
-                onPick={setLogo}
-                onRemove={logo && (() => setLogo(undefined))}
-              />
-            </Form.Item>
-          </>
-        )}
-        {step === 'administrators' && <AdministratorFields />}
-        {step === 'administrators' && (
-          <Form.Item name="hasSignInPolicy" valuePropName="checked" extra={t('signInPolicy.proposal', proposedSignInPolicy)}>
-            <Checkbox>{t('signInPolicy.enabled')}</Checkbox>
-          </Form.Item>
-        )}
-        {step === 'administrators' && (
-          <Form.Item name="hasPhoneKeys" valuePropName="checked" extra={t('signInPolicy.phoneKeysHint')}>
-            <Checkbox>{t('signInPolicy.phoneKeys')}</Checkbox>
-          </Form.Item>
-        )}
-        {saving.problem && (
-          <Form.Item>
-            <Alert
-              type="error"
-              showIcon
-              title={[...new Set(saving.problem.fields.map(({ message }) => message))].join(' ') || saving.problem.message}
+      {step === 'top' && (
+        <Form<Values, void>
+          {...shared}
+          fields={topFields}
+          errors={{ areaPath: missing(value.areaPath.join('')), nameFull: missing(value.nameFull), shortName: missing(value.shortName) }}
+        />
+      )}
+      {step === 'branding' && (
+        <Form
+          {...shared}
+          fields={{ displayName: { type: 'text', label: t('setup.displayName'), longest: 16, wide: true } }}
+          errors={{ displayName: missing(value.displayName) }}
+        >
+          <Field label={t('setup.logo.label')} hint={t('setup.logo.hint')} group>
+            <LogoPicker
+              preview={preview === undefined ? <Logo size={56} /> : <img src={preview} alt="" height="56" />}
+              onPick={setLogo}
+              onRemove={logo && (() => setLogo(undefined))}
             />
-          </Form.Item>
-        )}
-        <div className="wizard-buttons">
-          {index > 0 && <Button onClick={() => setIndex(index - 1)}>{t('setup.previous')}</Button>}
-          <Button type="primary" htmlType="submit" loading={saving.busy}>
-            {t(step === 'administrators' ? 'setup.create' : 'setup.next')}
-          </Button>
-        </div>
-      </Form>
+          </Field>
+        </Form>
+      )}
+      {step === 'administrators' && (
+        <Form<Values, void> {...shared} fields={people.groups} errors={people.errors}>
+          <div>
+            <Button onClick={() => change({ hasAuditor: !value.hasAuditor })}>
+              {t(value.hasAuditor ? 'setup.person.removeAuditor' : 'setup.person.addAuditor')}
+            </Button>
+          </div>
+          {option('hasSignInPolicy', t('signInPolicy.enabled'), t('signInPolicy.proposal', proposedSignInPolicy))}
+          {option('hasPhoneKeys', t('signInPolicy.phoneKeys'), t('signInPolicy.phoneKeysHint'))}
+        </Form>
+      )}
     </Wizard>
   )
 }

@@ -1,42 +1,26 @@
 /** The first three steps as they look after the set-up: what was entered, and what can still be changed. */
-import { Alert, Button, Descriptions, Form, Input } from 'antd'
+import { Alert, Descriptions } from 'antd'
+import { useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { getGoLiveDay, putGoLiveDay } from '#contract/directory/organisations'
 import { roles } from '#contract/roles'
 import { getBranding, type getChecklist, putDisplayName, putLogo, removeLogo } from '#contract/administration/setup'
 import { defaultBrandColour } from '../../../shared/brandColours.ts'
 import { Logo, refreshBranding } from '../../../shared/branding.tsx'
-import { call, type Problem } from '../../../shared/client.ts'
-import { EditConflict } from '../../../shared/form/EditConflict.tsx'
+import { call } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useOperation, useAsyncAction } from '../../../shared/query.ts'
+import { useAction, useAsyncAction, useOperation } from '../../../shared/query.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { useMemoryDraft } from '../../ui/field/useMemoryDraft.ts'
 import { LogoPicker } from './LogoPicker.tsx'
-import { DayInput } from './TopFields.tsx'
-import { useId, useState } from 'react'
+import { Field } from '../../ui/field/Field.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 export type Checklist = ReturnsOf<typeof getChecklist>
 
-/** Runs a change, and gives the message that says how it ended. */
-function useSaving() {
+function SavedNotice() {
   const t = useT()
-  const [outcome, setOutcome] = useState<Problem | 'saved'>()
-  const { run, busy } = useAsyncAction((change: () => Promise<unknown>) => change())
-  function save(change: () => Promise<unknown>, onSaved?: () => void): void {
-    setOutcome(undefined)
-    run(change).then(() => {
-      onSaved?.()
-      return setOutcome('saved')
-    }, setOutcome)
-  }
-  const message =
-    outcome === 'saved' ? (
-      <Alert type="success" showIcon title={t('setup.saved')} />
-    ) : (
-      outcome && <Alert type="error" showIcon title={outcome.fields[0]?.message ?? outcome.message} />
-    )
-  return { save, busy, problem: outcome === 'saved' ? undefined : outcome, message }
+  return <Alert type="success" showIcon title={t('setup.saved')} />
 }
 
 export function TopSettings({ organisationId, checklist: { organisation } }: { organisationId: string; checklist: Checklist }) {
@@ -60,29 +44,23 @@ export function TopSettings({ organisationId, checklist: { organisation } }: { o
 
 function GoLiveForm({ params, saved }: { params: { organisationId: string }; saved: ReturnsOf<typeof getGoLiveDay> }) {
   const t = useT()
-  const id = useId()
-  const { save, busy, problem, message } = useSaving()
-  const draft = useMemoryDraft(saved)
-  const { day, version } = draft.value
-  const label = t('setup.top.goLiveOn')
+  const saving = useAction(putGoLiveDay)
+  const draft = useDraft('setup.goLive', saved)
+  const [isSaved, setSaved] = useState(false)
   return (
-    <>
-      <Form
-        className="wizard-form"
-        layout="vertical"
-        onFinish={() => day !== null && save(() => call(putGoLiveDay, { params, body: { day, version } }), draft.clear)}
-      >
-        <Form.Item htmlFor={id} label={label} extra={t('setup.top.goLiveHint')} required>
-          <DayInput id={id} value={day} onChange={(chosen) => draft.change({ day: chosen })} />
-        </Form.Item>
-        <Button htmlType="submit" loading={busy} disabled={day === null}>
-          {t('setup.save')}
-        </Button>
-      </Form>
-      <EditConflict edit={draft} labels={{ day: label }} problem={problem}>
-        {message}
-      </EditConflict>
-    </>
+    <Form
+      className="wizard-form"
+      layout="compact"
+      draft={draft}
+      fields={{ day: { type: 'day', label: t('setup.top.goLiveOn'), hint: t('setup.top.goLiveHint'), wide: true } }}
+      ready={draft.value.day !== null}
+      action={saving}
+      submitLabel={t('setup.save')}
+      onSend={({ day, version }) => saving.run({ params, body: { day: day ?? '', version } })}
+      onDone={() => setSaved(true)}
+    >
+      {isSaved && !draft.changed && <SavedNotice />}
+    </Form>
   )
 }
 
@@ -93,49 +71,49 @@ export function BrandingSettings({ organisationId }: { organisationId: string })
 
 function BrandingForm({ params, saved }: { params: { organisationId: string }; saved: ReturnsOf<typeof getBranding> }) {
   const t = useT()
-  const id = useId()
-  const { save, busy, problem, message } = useSaving()
-  const saveBranding = (change: () => Promise<unknown>, onSaved?: () => void) => save(() => change().then(refreshBranding), onSaved)
-  const draft = useMemoryDraft({
+  const [isSaved, setSaved] = useState(false)
+  const saving = useAsyncAction(async (change: () => Promise<unknown>) => {
+    setSaved(false)
+    await change()
+    await refreshBranding()
+    setSaved(true)
+  })
+  const saveLogo = (change: () => Promise<unknown>) => void saving.run(change).catch(() => {})
+  const draft = useDraft('setup.branding', {
     displayName: saved.displayName ?? t('shared.name'),
     brandColour: saved.brandColour ?? defaultBrandColour,
     version: saved.displayNameVersion,
   })
-  const body = draft.value
-  const labels = { displayName: t('setup.displayName'), brandColour: t('setup.brandColour') }
   return (
-    <>
-      <Form
-        className="wizard-form"
-        layout="vertical"
-        onFinish={() => saveBranding(() => call(putDisplayName, { params, body }), draft.clear)}
-      >
-        <Form.Item htmlFor={`${id}name`} label={labels.displayName} required>
-          <Input id={`${id}name`} value={body.displayName} onChange={({ target }) => draft.change({ displayName: target.value })} />
-        </Form.Item>
-        <Form.Item htmlFor={`${id}colour`} label={labels.brandColour} extra={t('setup.brandColourHint')}>
-          <input
-            id={`${id}colour`}
-            type="color"
-            value={body.brandColour}
-            onChange={({ target }) => draft.change({ brandColour: target.value })}
-          />
-        </Form.Item>
-        <Form.Item label={t('setup.logo.label')} extra={t('setup.logo.hint')}>
-          <LogoPicker
-            preview={<Logo size={56} />}
-            onPick={(picture) => saveBranding(() => call(putLogo, { params, body: picture }))}
-            onRemove={saved.logoVersion === null ? undefined : () => saveBranding(() => call(removeLogo, { params }))}
-          />
-        </Form.Item>
-        <Button htmlType="submit" loading={busy}>
-          {t('setup.save')}
-        </Button>
-      </Form>
-      <EditConflict edit={draft} labels={labels} problem={problem}>
-        {message}
-      </EditConflict>
-    </>
+    <Form
+      className="wizard-form"
+      layout="compact"
+      draft={draft}
+      fields={{
+        displayName: { type: 'text', label: t('setup.displayName'), longest: 16, wide: true },
+        brandColour: {
+          type: 'own',
+          label: t('setup.brandColour'),
+          hint: t('setup.brandColourHint'),
+          wide: true,
+          field: (
+            <input type="color" value={draft.value.brandColour} onChange={({ target }) => draft.change({ brandColour: target.value })} />
+          ),
+        },
+      }}
+      action={saving}
+      submitLabel={t('setup.save')}
+      onSend={(body) => saving.run(() => call(putDisplayName, { params, body }))}
+    >
+      <Field label={t('setup.logo.label')} hint={t('setup.logo.hint')} group>
+        <LogoPicker
+          preview={<Logo size={56} />}
+          onPick={(picture) => saveLogo(() => call(putLogo, { params, body: picture }))}
+          onRemove={saved.logoVersion === null ? undefined : () => saveLogo(() => call(removeLogo, { params }))}
+        />
+      </Field>
+      {isSaved && !draft.changed && <SavedNotice />}
+    </Form>
   )
 }
 

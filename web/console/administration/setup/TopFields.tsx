@@ -1,13 +1,19 @@
 /** The first step: the served area, the top organisation and the go-live day. */
-import { Cascader, Form, Input, Radio, Select } from 'antd'
+import { Cascader, Radio } from 'antd'
 import { useMemo } from 'react'
-import type { ReturnsOf } from '#contract/operation'
+import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { sectors } from '#contract/directory/organisations'
-import { type getSetupOptions, topKinds } from '#contract/administration/setup'
-import { useT } from '../../../shared/i18n.ts'
-import { DayField } from '../../ui/field/DayField.tsx'
+import { type getSetupOptions, type initialise, topKinds } from '#contract/administration/setup'
+import { localizedTextOf, useT } from '../../../shared/i18n.ts'
+import type { FormState, Questions } from '../../../shared/questions.ts'
 
 export type Area = ReturnsOf<typeof getSetupOptions>['areas'][number]
+
+export interface TopValues extends Omit<BodyOf<typeof initialise>['organisation'], 'areaCode'> {
+  areaPath: string[]
+  goLiveOn: string
+  displayName: string
+}
 
 interface Option {
   value: string
@@ -25,58 +31,58 @@ function optionsOf(areas: readonly Area[]): Option[] {
   return options.get(null)?.children ?? []
 }
 
-/** `DayField` with the props that an antd form gives its control. */
-export function DayInput({
-  value = null,
-  onChange,
-  id = '',
-}: {
-  value?: string | null
-  onChange?: (day: string | null) => void
-  id?: string
-}) {
-  return <DayField id={id} value={value} onDay={(day) => onChange?.(day)} />
+const suggestedFields = ['nameFull', 'shortName', 'displayName'] as const
+
+/** Returns the usual name of an area's local committee or platform, or '' without an area. */
+function suggestName(field: (typeof suggestedFields)[number], area: Area | undefined): string {
+  if (area === undefined) return ''
+  return localizedTextOf(`setup.suggestedNames.${field}`).zh.replace('{{area}}', field === 'nameFull' ? area.name : area.shortName)
 }
 
-export function TopFields({ areas, onArea }: { areas: readonly Area[]; onArea: (area: Area) => void }) {
+/** Returns the step's fields. Choosing an area fills in the names that the user has not typed. */
+export function useTopFields(areas: readonly Area[], { value, change }: FormState<TopValues>): Questions<TopValues> {
   const t = useT()
   const options = useMemo(() => optionsOf(areas), [areas])
-  const kind = Form.useWatch<string>('kind')
-  const required = { required: true, whitespace: true }
-  return (
-    <>
-      <Form.Item name="areaPath" label={t('setup.top.area')} extra={t('setup.top.areaHint')} rules={[{ required: true, type: 'array' }]}>
+  const areaAt = (path: string[]) => areas.find(({ code }) => code === path.at(-1))
+
+  function chooseArea(areaPath: string[]): void {
+    const untouched = suggestedFields.filter((field) => ['', suggestName(field, areaAt(value.areaPath))].includes(value[field]))
+    change({ areaPath, ...Object.fromEntries(untouched.map((field) => [field, suggestName(field, areaAt(areaPath))])) })
+  }
+
+  return {
+    areaPath: {
+      type: 'own',
+      label: t('setup.top.area'),
+      hint: t('setup.top.areaHint'),
+      wide: true,
+      field: (
         <Cascader
           options={options}
           changeOnSelect
           showSearch
           allowClear={false}
           placeholder={t('setup.top.areaPlaceholder')}
-          onChange={(path) => {
-            const area = areas.find(({ code }) => code === path.at(-1))
-            if (area !== undefined) onArea(area)
-          }}
+          value={value.areaPath}
+          onChange={chooseArea}
         />
-      </Form.Item>
-      <Form.Item name="kind" label={t('setup.top.kind')} required>
-        <Radio.Group options={topKinds.map((value) => ({ value, label: t(`setup.top.kinds.${value}`) }))} />
-      </Form.Item>
-      {kind !== 'LOCAL_COMMITTEE' && (
-        <Form.Item name="sector" label={t('setup.top.sector')} required>
-          <Select options={sectors.map((value) => ({ value, label: t(sectors.words[value]) }))} />
-        </Form.Item>
-      )}
-      <Form.Item name="nameFull" label={t('setup.top.nameFull')} rules={[{ ...required, max: 80 }]}>
-        <Input />
-      </Form.Item>
-      <div className="wizard-pair">
-        <Form.Item name="shortName" label={t('setup.top.shortName')} rules={[{ ...required, max: 40 }]}>
-          <Input />
-        </Form.Item>
-        <Form.Item name="goLiveOn" label={t('setup.top.goLiveOn')} extra={t('setup.top.goLiveHint')} rules={[{ required: true }]}>
-          <DayInput />
-        </Form.Item>
-      </div>
-    </>
-  )
+      ),
+    },
+    kind: {
+      type: 'own',
+      label: t('setup.top.kind'),
+      wide: true,
+      field: (
+        <Radio.Group
+          options={topKinds.map((kind) => ({ value: kind, label: t(`setup.top.kinds.${kind}`) }))}
+          value={value.kind}
+          onChange={({ target }) => change({ kind: target.value as TopValues['kind'] })}
+        />
+      ),
+    },
+    sector: value.kind !== 'LOCAL_COMMITTEE' && { type: 'one of', label: t('setup.top.sector'), options: sectors, wide: true },
+    nameFull: { type: 'text', label: t('setup.top.nameFull'), longest: 80, wide: true },
+    shortName: { type: 'text', label: t('setup.top.shortName'), longest: 40 },
+    goLiveOn: { type: 'day', label: t('setup.top.goLiveOn'), hint: t('setup.top.goLiveHint'), needed: true },
+  }
 }

@@ -1,13 +1,15 @@
 /** Provider, credentials and template ids. The stored secret is never shown. */
-import { Alert, Button, Card, Checkbox, Collapse, Flex, Form, Input, Popconfirm, Radio } from 'antd'
-import { useId, useState } from 'react'
+import { Alert, Button, Card, Checkbox, Collapse, Input, Popconfirm, Radio } from 'antd'
+import { useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { type getSmsSettings, putSmsSettings, registeredTemplates, removeSmsSettings, smsProviders } from '#contract/administration/sms'
 import { hasLink, type RegisteredTemplate, smsTemplates, templateText } from '#contract/administration/smsTemplates'
-import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
+import type { ConflictLabels } from '../../../shared/form/EditConflict.tsx'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { useMemoryDraft } from '../../ui/field/useMemoryDraft.ts'
+import { Field } from '../../ui/field/Field.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { useMemoryDraft } from '../../../shared/form/draft.ts'
 
 type Overview = ReturnsOf<typeof getSmsSettings>
 type Draft = NonNullable<Overview['settings']> & { secret: string }
@@ -48,23 +50,16 @@ export function SettingsForm({
   overview: Overview
 }) {
   const t = useT()
-  const id = useId()
   const edit = useMemoryDraft({ ...draftOf(settings?.provider ?? 'MAS', settings), version })
-  const draft = edit.value
+  const { value: draft, change } = edit
   const [isSaved, setSaved] = useState(false)
   const saving = useAction(putSmsSettings)
   const removing = useAction(removeSmsSettings)
   const { provider } = draft
-  const problem = saving.problem ?? removing.problem
   // The provider sends the registered text, so the choice takes effect only with other template ids.
   const needsNewTemplates =
     (draft.isLinkFree ?? false) !== (settings?.isLinkFree ?? false) &&
     registeredTemplates.some((name) => hasLink(name) && draft.templateIds[name] && draft.templateIds[name] === settings?.templateIds[name])
-
-  function change(part: Partial<Draft>) {
-    edit.change(part)
-    setSaved(false)
-  }
 
   async function save() {
     const { secret, ...rest } = draft
@@ -73,30 +68,26 @@ export function SettingsForm({
     setSaved(true)
   }
 
-  function item(path: string) {
-    const help = saving.problem?.of(`body.${path}`)
-    return { htmlFor: `${id}${path}`, ...(help === undefined ? {} : { help, validateStatus: 'error' as const }) }
-  }
-
-  const field = (name: TextField, label: string, hint?: string) => (
-    <Form.Item key={name} label={label} extra={hint} {...item(name)}>
-      <Input
-        id={`${id}${name}`}
-        type={name === 'secret' ? 'password' : 'text'}
-        autoComplete={name === 'secret' ? 'new-password' : 'off'}
-        placeholder={name === 'secret' && provider === settings?.provider && provider !== 'GATEWAY' ? t('sms.secretKept') : ''}
-        value={draft[name]}
-        onChange={(event) => change({ [name]: event.target.value })}
-      />
-    </Form.Item>
-  )
+  const field = (name: TextField, label: string, hint?: string) =>
+    ({
+      type: 'own',
+      label,
+      hint,
+      field: (
+        <Input
+          type={name === 'secret' ? 'password' : 'text'}
+          autoComplete={name === 'secret' ? 'new-password' : 'off'}
+          placeholder={name === 'secret' && provider === settings?.provider && provider !== 'GATEWAY' ? t('sms.secretKept') : ''}
+          value={draft[name]}
+          onChange={(event) => change({ [name]: event.target.value })}
+        />
+      ),
+    }) as const
 
   const labelOf = (name: TextField) => t(dynamicKey(`sms.fields.${provider}.${name}`))
   const conflictLabels: ConflictLabels<typeof draft> = {
-    ...Object.fromEntries(forms[provider].fields.filter((name) => name !== 'secret').map((name) => [name, labelOf(name)])),
+    secret: false,
     provider: { label: t('sms.provider'), format: (value) => t(smsProviders.words[value]) },
-    endpoint: t('sms.endpoint'),
-    certificateSha256: t('sms.certificate'),
     isLinkFree: t('sms.linkFree.label'),
     templateIds: {
       label: t('sms.templates'),
@@ -107,74 +98,84 @@ export function SettingsForm({
   const templates = (
     <>
       <p className="quiet">{t(provider === 'MAS' ? 'sms.templatesOptional' : 'sms.templatesNeeded')}</p>
-      <div className="sms-fields">
+      <fieldset>
         {registeredTemplates.map((template) => (
-          <Form.Item
+          <Field
             key={template}
             label={t(smsTemplates.words[template])}
-            extra={textToRegister(template, draft, site)}
-            {...item(`templateIds.${template}`)}
+            hint={textToRegister(template, draft, site)}
+            error={saving.problem?.of(`body.templateIds.${template}`)}
           >
             <Input
-              id={`${id}templateIds.${template}`}
               placeholder={t('sms.templateId')}
               value={draft.templateIds[template] ?? ''}
               onChange={(event) => change({ templateIds: { ...draft.templateIds, [template]: event.target.value } })}
             />
-          </Form.Item>
+          </Field>
         ))}
-      </div>
+      </fieldset>
     </>
+  )
+
+  const providers = (
+    <Radio.Group
+      aria-label={t('sms.provider')}
+      value={provider}
+      options={smsProviders.map((value) => ({ value, label: t(smsProviders.words[value]) }))}
+      onChange={(event) => {
+        saving.reset()
+        change(draftOf(event.target.value as Provider, settings))
+      }}
+    />
   )
 
   return (
     <Card>
-      <Form layout="vertical" onFinish={() => void save().catch(() => {})}>
-        <Form.Item label={t('sms.provider')}>
-          <Radio.Group
-            value={provider}
-            options={smsProviders.map((value) => ({ value, label: t(smsProviders.words[value]) }))}
-            onChange={(event) => {
-              saving.reset()
-              change(draftOf(event.target.value as Provider, settings))
-            }}
-          />
-        </Form.Item>
-        <div className="sms-fields">
-          {field('endpoint', t('sms.endpoint'), t(`sms.endpointHint.${provider}`))}
-          {field('certificateSha256', t('sms.certificate'), t('sms.certificateHint'))}
-          {forms[provider].fields.map((name) => field(name, labelOf(name)))}
-        </div>
-        <Form.Item extra={t('sms.linkFree.hint')}>
-          <Checkbox checked={draft.isLinkFree === true} onChange={({ target }) => change({ isLinkFree: target.checked })}>
-            {t('sms.linkFree.label')}
-          </Checkbox>
-        </Form.Item>
-        <Flex vertical gap={12}>
-          {needsNewTemplates && <Alert type="warning" showIcon title={t('sms.linkFree.register')} />}
-          {provider !== 'GATEWAY' && (
-            <Collapse
-              key={provider}
-              defaultActiveKey={provider === 'MAS' || settings?.provider === provider ? [] : ['templates']}
-              items={[{ key: 'templates', label: t('sms.templates'), children: templates }]}
-            />
-          )}
-          <EditConflict edit={edit} labels={conflictLabels} problem={problem}>
-            {problem && <Alert type="error" showIcon title={problem.message} />}
-          </EditConflict>
-          {isSaved && settings !== null && <Alert type="success" showIcon title={t('sms.saved')} />}
-          <Flex gap={8} align="center" wrap>
-            <Button type="primary" htmlType="submit" loading={saving.busy}>
-              {t('sms.save')}
-            </Button>
+      <Form
+        className="sms-form"
+        layout="compact"
+        draft={edit}
+        keepsDraft
+        intro={
+          <Field label={t('sms.provider')} group>
+            {providers}
+          </Field>
+        }
+        fields={{
+          endpoint: field('endpoint', t('sms.endpoint'), t(`sms.endpointHint.${provider}`)),
+          certificateSha256: field('certificateSha256', t('sms.certificate'), t('sms.certificateHint')),
+          ...Object.fromEntries(forms[provider].fields.map((name) => [name, field(name, labelOf(name))])),
+        }}
+        conflictLabels={conflictLabels}
+        action={{ busy: saving.busy, problem: saving.problem ?? removing.problem }}
+        submitLabel={t('sms.save')}
+        onSend={save}
+        renderMore={() => (
+          <>
             {settings !== null && (
               <Popconfirm title={t('sms.removeSure')} onConfirm={() => void removing.run({ params }).catch(() => {})}>
                 <Button loading={removing.busy}>{t('sms.remove')}</Button>
               </Popconfirm>
             )}
             <span className="quiet">{t('sms.saveHint')}</span>
-          </Flex>
-        </Flex>
+          </>
+        )}
+      >
+        <div className="field">
+          <Checkbox checked={draft.isLinkFree === true} onChange={({ target }) => change({ isLinkFree: target.checked })}>
+            {t('sms.linkFree.label')}
+          </Checkbox>
+          <p className="hint">{t('sms.linkFree.hint')}</p>
+        </div>
+        {needsNewTemplates && <Alert type="warning" showIcon title={t('sms.linkFree.register')} />}
+        {provider !== 'GATEWAY' && (
+          <Collapse
+            key={provider}
+            defaultActiveKey={provider === 'MAS' || settings?.provider === provider ? [] : ['templates']}
+            items={[{ key: 'templates', label: t('sms.templates'), children: templates }]}
+          />
+        )}
+        {isSaved && !edit.changed && settings !== null && <Alert type="success" showIcon title={t('sms.saved')} />}
       </Form>
     </Card>
   )

@@ -1,5 +1,5 @@
 /** The approver's two buttons, each with a confirmation. */
-import { Button, Form, Input, Space } from 'antd'
+import { Button, Space } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
 import { decidePostBatch, type PostBatch } from '#contract/portal/postBatches'
@@ -7,19 +7,16 @@ import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { ConfirmPanel } from '../../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../../ui/field/FormError.tsx'
+import { Form } from '../../../ui/field/Form.tsx'
+import { useDraft } from '../../../../shared/form/draft.ts'
 
 export function Decision({ batch, excludedIds }: { batch: z.output<typeof PostBatch>; excludedIds: string[] }) {
   const t = useT()
   const deciding = useAction(decidePostBatch)
   const [choice, setChoice] = useState<'approve' | 'reject'>()
-  const [reason, setReason] = useState('')
-  const approved = choice === 'approve'
+  const draft = useDraft(`postBatch.reject.${batch.id}`, { reason: '' })
+  const params = { postBatchId: batch.id }
   const count = (batch.counts.find(({ state }) => state === 'PENDING')?.count ?? 0) - excludedIds.length
-
-  function decide() {
-    const body = approved ? { approved, excludedIds } : { approved, reason }
-    deciding.run({ params: { postBatchId: batch.id }, body }).catch(() => {})
-  }
 
   function cancel() {
     deciding.reset()
@@ -35,24 +32,32 @@ export function Decision({ batch, excludedIds }: { batch: z.output<typeof PostBa
         <Button onClick={() => setChoice('reject')}>{t('postBatches.reject')}</Button>
       </Space>
     )
+  if (choice === 'reject')
+    return (
+      <Form
+        className="ask card late-edge"
+        layout="compact"
+        label={t('postBatches.reject')}
+        draft={draft}
+        fields={{ reason: { type: 'text', label: t('postBatches.reason'), longest: 200, wide: true } }}
+        action={deciding}
+        submitLabel={t('postBatches.confirmRejection')}
+        leaveLabel={t('postBatches.cancel')}
+        danger
+        onSend={({ reason }) => deciding.run({ params, body: { approved: false, reason } })}
+        onLeave={cancel}
+      />
+    )
   return (
     <ConfirmPanel
-      label={t(approved ? 'postBatches.approve' : 'postBatches.reject')}
-      submitLabel={t(approved ? 'postBatches.confirmApproval' : 'postBatches.confirmRejection')}
+      label={t('postBatches.approve')}
+      submitLabel={t('postBatches.confirmApproval')}
       cancelLabel={t('postBatches.cancel')}
       busy={deciding.busy}
-      onConfirm={decide}
+      onConfirm={() => void deciding.run({ params, body: { approved: true, excludedIds } }).catch(() => {})}
       onCancel={cancel}
     >
-      {approved ? (
-        <p>{t('postBatches.approving', { count, excluded: excludedIds.length })}</p>
-      ) : (
-        <Form layout="vertical">
-          <Form.Item label={t('postBatches.reason')} htmlFor="rejection-reason" required>
-            <Input id="rejection-reason" maxLength={200} value={reason} onChange={({ target }) => setReason(target.value)} />
-          </Form.Item>
-        </Form>
-      )}
+      <p>{t('postBatches.approving', { count, excluded: excludedIds.length })}</p>
       <FormError problem={deciding.problem} />
     </ConfirmPanel>
   )
