@@ -10,6 +10,7 @@ import { useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { flagCriteria, useSearch } from './criteria.ts'
 import { requestId } from '../../shared/requestId.ts'
+import { SearchForm as SharedSearchForm } from '../../shared/form/SearchForm.tsx'
 
 export function SearchForm({ organisationId }: { organisationId: string }) {
   const t = useT()
@@ -50,7 +51,7 @@ export function SearchForm({ organisationId }: { organisationId: string }) {
     </Field>
   )
   return (
-    <form className="stack" aria-label={t('cadreRoster.search')} onSubmit={(event) => (event.preventDefault(), apply(current))}>
+    <SharedSearchForm className="stack" aria-label={t('cadreRoster.search')} onSend={() => apply(current)}>
       {saved.length > 0 && (
         <div className="buttons" role="group" aria-label={t('cadreRoster.saved')}>
           <span className="quiet">{t('cadreRoster.saved')}</span>
@@ -137,6 +138,6 @@ export function SearchForm({ organisationId }: { organisationId: string }) {
           {t('cadreRoster.save')}
         </Button>
       </div>
-    </form>
+    </SharedSearchForm>
   )
 }

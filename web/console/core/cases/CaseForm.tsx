@@ -1,6 +1,6 @@
 /** Renders a procedure's form in the console: all questions on one page, with each error next to its field. */
 import { Button } from 'antd'
-import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { validateAnswer, type Answers, getVisibleFields, type CompiledCondition, type Form, pickVisibleAnswers } from '#procedures'
 import type { Problem } from '../../../shared/client.ts'
 import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
@@ -10,10 +10,10 @@ import { scrollToError } from '../../../shared/focus.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useDraft } from '../../../shared/form/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
-import { useSaveKey } from '../../../shared/form/useSaveKey.ts'
 import { ProcedureField } from './ProcedureField.tsx'
 import { toConflictLabels } from '../../../shared/core/cases/caseAnswers.ts'
 import type { Edit } from '../../../shared/questions.ts'
+import { BaseForm } from '../../../shared/form/BaseForm.tsx'
 
 interface CaseFormProps {
   /** Procedure code. Needed for questions that select an existing record. */
@@ -64,22 +64,20 @@ export function CaseForm({
   const formRef = useRef<HTMLFormElement>(null)
   // Focus the first field so that the user can start typing.
   useEffect(() => formRef.current?.querySelector<HTMLElement>('input, textarea')?.focus(), [])
-  useSaveKey(formRef, () => busy || formRef.current?.requestSubmit())
   const questions = getVisibleFields(form, answers)
   const faults = new Map(questions.map(([key, field]) => [key, validateAnswer(key, field, answers)]))
   const labels = toConflictLabels(form, localize)
-  function submit(event: FormEvent) {
-    event.preventDefault()
-    if (revealPendingUpload(event.currentTarget)) return
+  function submit() {
+    if (formRef.current === null || revealPendingUpload(formRef.current)) return
     setSubmitted(true)
     // Stop if a typed name matches no person.
-    if (formRef.current?.querySelector<HTMLInputElement>('[role=combobox]:invalid')?.reportValidity() === false) return
+    if (formRef.current.querySelector<HTMLInputElement>('[role=combobox]:invalid')?.reportValidity() === false) return
     if ([...faults.values()].every((fault) => fault === undefined)) {
       onSend(pickVisibleAnswers(form, answers), ownDraft.clear)
     } else scrollToError()
   }
   return (
-    <form ref={formRef} className="member-form" noValidate onSubmit={submit} aria-label={act}>
+    <BaseForm ref={formRef} className="member-form" noValidate action={{ busy, problem }} onSend={submit} aria-label={act}>
       {children}
       {questions.map(([key, field]) => {
         const fault = submitted ? faults.get(key) : undefined
@@ -106,6 +104,6 @@ export function CaseForm({
         </Button>
         {onClose !== undefined && <Button onClick={onClose}>{t('console.cancel')}</Button>}
       </div>
-    </form>
+    </BaseForm>
   )
 }

@@ -20,6 +20,7 @@ import { OrganisationField } from '../../ui/field/OrganisationField.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { FiltersField } from './FiltersField.tsx'
 import { PeriodField } from './PeriodField.tsx'
+import { SearchForm } from '../../../shared/form/SearchForm.tsx'
 
 /** The first question about a subject: its main metric for each unit. */
 export const defaultQuestion = ({ key, metrics }: SubjectInfo): Question =>
@@ -72,7 +73,7 @@ export function QuestionBuilder({ model, question, onQuestion }: QuestionBuilder
     if (next !== undefined) change({ subject: next.key, metrics: defaultQuestion(next).metrics, dimensions: common, filters: [] })
   }
   return (
-    <form className="question-builder" aria-label={t('analytics.builder')} onSubmit={(event) => event.preventDefault()}>
+    <SearchForm className="question-builder" aria-label={t('analytics.builder')} onSend={() => {}}>
       <Field label={t('analytics.subject')}>
         <NativeSelect
           value={subject.key}
@@ -110,6 +111,6 @@ export function QuestionBuilder({ model, question, onQuestion }: QuestionBuilder
           <OrganisationField value={null} onOrganisation={(unitId) => change({ unitId: unitId ?? undefined })} />
         </Field>
       )}
-    </form>
+    </SearchForm>
   )
 }

@@ -3,7 +3,7 @@
  * partially.
  */
 import { Button, Input, type InputRef, Popover } from 'antd'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { findMember } from '#contract/directory/members'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
@@ -11,6 +11,7 @@ import { Field } from '../../ui/field/Field.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useAutoFocus } from '../../ui/field/keyboard.ts'
 import type { MemberListRow } from './columns.tsx'
+import { SearchForm } from '../../../shared/form/SearchForm.tsx'
 
 export function MemberLookup({ onFound }: { onFound: (member: MemberListRow) => void }) {
   const t = useT()
@@ -44,17 +45,17 @@ function LookupForm({ onFound }: { onFound: (member: MemberListRow) => void }) {
   const finding = useAction(findMember)
   const [found, setFound] = useState<MemberListRow[] | null>(null)
 
-  async function find(event: FormEvent) {
-    event.preventDefault()
+  async function find() {
     const { items } = await finding.run({ body: number.length === 11 ? { phone: number } : { identityNumber: number } })
     const only = items.length === 1 ? items[0] : undefined
     if (only) onFound(only)
     else setFound(items)
   }
 
+  const isComplete = number.length === 11 || number.length === 18
   const error = finding.problem?.of('body.identityNumber') ?? finding.problem?.of('body.phone')
   return (
-    <form className="exact" onSubmit={(event) => void find(event).catch(() => {})} noValidate>
+    <SearchForm className="exact" action={finding} ready={isComplete} onSend={find} noValidate>
       <Field label={t('console.members.exactLabel')} hint={t('console.members.exactHint')} error={error}>
         <Input ref={first} autoComplete="off" maxLength={18} value={number} onChange={(event) => setNumber(event.target.value.trim())} />
       </Field>
@@ -71,9 +72,9 @@ function LookupForm({ onFound }: { onFound: (member: MemberListRow) => void }) {
           ))}
         </ul>
       )}
-      <Button htmlType="submit" type="primary" loading={finding.busy} disabled={number.length !== 11 && number.length !== 18}>
+      <Button htmlType="submit" type="primary" loading={finding.busy} disabled={!isComplete}>
         {t('console.members.exactFind')}
       </Button>
-    </form>
+    </SearchForm>
   )
 }

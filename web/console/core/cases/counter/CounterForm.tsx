@@ -2,22 +2,14 @@
 import { Button } from 'antd'
 import { Fragment, type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import {
-  validateAnswer,
-  type Answers,
-  getVisibleFields,
-  type CompiledCondition,
-  type Field as Question,
-  type Form,
-  pickVisibleAnswers,
-} from '#procedures'
+import { validateAnswer, type Answers, getVisibleFields, type CompiledCondition, type Form, pickVisibleAnswers } from '#procedures'
 import type { Problem } from '../../../../shared/client.ts'
 import { useLocalize } from '../../../../shared/i18n.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
-import { useSaveKey } from '../../../../shared/form/useSaveKey.ts'
 import { CounterField } from './CounterField.tsx'
 import { focusNextStop, focusFirstError } from './focusStops.ts'
 import { serverDayOf } from './useCounter.ts'
+import { BaseForm } from '../../../../shared/form/BaseForm.tsx'
 
 interface CounterFormProps {
   code: string
@@ -54,22 +46,21 @@ export function CounterForm({
 }: CounterFormProps) {
   const localize = useLocalize()
   const formRef = useRef<HTMLFormElement>(null)
-  const [tried, setTried] = useState(false)
+  /** The server's day at the last submit. Errors are shown from then on. */
+  const [triedOn, setTriedOn] = useState<string>()
   const questions = getVisibleFields(form, answers)
   useLayoutEffect(() => focusNextStop(formRef.current), [])
   useLayoutEffect(() => void (problem && focusFirstError(formRef.current)), [problem])
-  const faultOf = (key: string, field: Question<CompiledCondition>) =>
-    validateAnswer(key, field, answers, { today: serverDayOf(Date.now()) })
   function send() {
     if (busy) return
     // Do not submit while scans are being processed, or they would be left out.
     const reading = formRef.current?.querySelector<HTMLElement>('[aria-busy=true] input')
     if (reading) return reading.focus()
-    flushSync(() => setTried(true))
-    if (questions.some(([key, field]) => faultOf(key, field) !== undefined)) focusFirstError(formRef.current)
+    const today = serverDayOf(Date.now())
+    flushSync(() => setTriedOn(today))
+    if (questions.some(([key, field]) => validateAnswer(key, field, answers, { today }) !== undefined)) focusFirstError(formRef.current)
     else onSend(pickVisibleAnswers(form, answers))
   }
-  useSaveKey(formRef, send)
   function onKey(event: KeyboardEvent) {
     const { target, key, defaultPrevented, nativeEvent } = event
     if (
@@ -84,10 +75,9 @@ export function CounterForm({
     focusNextStop(formRef.current, target)
   }
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- handles key events from its fields
-    <form ref={formRef} className="counter-form" noValidate aria-label={act} onKeyDown={onKey} onSubmit={(event) => event.preventDefault()}>
+    <BaseForm ref={formRef} className="counter-form" noValidate aria-label={act} onKeyDown={onKey} onSend={send}>
       {questions.map(([key, field], n) => {
-        const fault = tried ? faultOf(key, field) : undefined
+        const fault = triedOn === undefined ? undefined : validateAnswer(key, field, answers, { today: triedOn })
         const wrong = fault === undefined ? problem?.of(`body.answers.${key}`) : localize(fault)
         return (
           <Fragment key={key}>
@@ -103,7 +93,7 @@ export function CounterForm({
                 onChange={(value) => onChange({ [key]: value })}
               />
             </div>
-            {n === 0 && renderSecond?.(tried)}
+            {n === 0 && renderSecond?.(triedOn !== undefined)}
           </Fragment>
         )
       })}
@@ -114,6 +104,6 @@ export function CounterForm({
         </Button>
         {children}
       </div>
-    </form>
+    </BaseForm>
   )
 }

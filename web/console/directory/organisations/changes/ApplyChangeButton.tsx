@@ -1,5 +1,4 @@
 import { Button } from 'antd'
-import { useState } from 'react'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAutoFocus } from '../../../ui/field/keyboard.ts'
 import type { Organisation } from '../organisation/organisation.ts'
@@ -7,6 +6,8 @@ import type { Organisation } from '../organisation/organisation.ts'
 interface ApplyChangeButtonProps {
   organisation: Organisation
   ready: boolean
+  isConfirming: boolean
+  onConfirming: (isConfirming: boolean) => void
   noNumber: boolean
   /** True if the change needs a second approver. */
   takesTwo: boolean
@@ -20,6 +21,8 @@ interface ApplyChangeButtonProps {
 export function ApplyChangeButton({
   organisation,
   ready,
+  isConfirming,
+  onConfirming,
   noNumber,
   takesTwo,
   members,
@@ -28,13 +31,12 @@ export function ApplyChangeButton({
   onPut,
 }: ApplyChangeButtonProps) {
   const t = useT()
-  const [isConfirming, setConfirming] = useState(false)
   const first = useAutoFocus<HTMLButtonElement & HTMLAnchorElement>(isConfirming)
   if (!isConfirming || !ready) {
     return (
       <>
         {noNumber && <p className="quiet">{t('console.change.numberMissing')}</p>}
-        <Button type="primary" disabled={!ready} onClick={() => setConfirming(true)}>
+        <Button type="primary" disabled={!ready} onClick={() => onConfirming(true)}>
           {t('console.change.takeEffect')}
         </Button>
       </>
@@ -50,7 +52,7 @@ export function ApplyChangeButton({
         <Button type="primary" danger ref={first} loading={busy} onClick={onPut}>
           {t(takesTwo ? 'console.change.handIn' : 'console.change.confirm')}
         </Button>
-        <Button onClick={() => setConfirming(false)}>{t('console.change.lookAgain')}</Button>
+        <Button onClick={() => onConfirming(false)}>{t('console.change.lookAgain')}</Button>
       </div>
     </div>
   )

@@ -21,6 +21,7 @@ import { KindFields } from './KindFields.tsx'
 import { PreviewPart } from './PreviewPart.tsx'
 import { ApplyChangeButton } from './ApplyChangeButton.tsx'
 import { hasTermConflict, TermConflict } from './TermConflict.tsx'
+import { BaseForm } from '../../../../shared/form/BaseForm.tsx'
 
 const debounceMilliseconds = 300
 
@@ -39,6 +40,7 @@ export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone,
   const [blank] = useState(() => blankDocument(organisation, dayOf(new Date()), initialKind))
   const draft = useDraft<ChangeFormValues>(`change.${organisation.id}`, blank)
   const values = draft.value
+  const [isConfirming, setConfirming] = useState(false)
   const first = useAutoFocus<HTMLSelectElement>()
   const debounced = useDebounced(values, debounceMilliseconds)
   const needsChild = targetsSubordinate(values, organisation)
@@ -59,6 +61,7 @@ export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone,
   const problem = putting.problem ?? (body === null ? null : previewing.error)
   const errorOf = (name: string) => problem?.of(`body.${name}`)
   const ready = subject === undefined || hasTermConflict(values, organisation) ? null : buildChangeDocument(values, subject)
+  const canApply = ready !== null && preview !== undefined && preview.blockers.length === 0
 
   async function put() {
     if (ready === null || subject === undefined || first.current?.form?.reportValidity() === false) return
@@ -88,7 +91,7 @@ export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone,
     )
   }
   return (
-    <form className="columns uneven" noValidate onSubmit={(event) => event.preventDefault()}>
+    <BaseForm className="columns uneven" noValidate action={putting} ready={canApply} onSend={() => setConfirming(true)}>
       <div className="stack">
         <TermConflict values={values} organisation={organisation} onChange={draft.change} />
         <fieldset>
@@ -130,7 +133,9 @@ export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone,
         <FormError problem={problem} except={['body.']} />
         <ApplyChangeButton
           organisation={subject ?? organisation}
-          ready={ready !== null && preview !== undefined && preview.blockers.length === 0}
+          ready={canApply}
+          isConfirming={isConfirming}
+          onConfirming={setConfirming}
           noNumber={values.documentNo.trim() === ''}
           takesTwo={preview?.takesTwo === true}
           members={preview?.membersAffected ?? 0}
@@ -139,6 +144,6 @@ export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone,
           onPut={() => void put()}
         />
       </div>
-    </form>
+    </BaseForm>
   )
 }

@@ -1,6 +1,6 @@
 /** Editor for the minutes (记录). The draft is stored in this browser tab, and Ctrl-S saves it to the server. */
 import { Button } from 'antd'
-import { useEffect, useRef } from 'react'
+import { useRef } from 'react'
 import { same } from '#contract/portal/merge'
 import { putRecord } from '#contract/party-life/record'
 import { proposedEnd } from '#rules'
@@ -9,7 +9,6 @@ import { useT } from '../../../../shared/i18n.ts'
 import { type RecordValues, useSavedRecord, useRecordForm, snapshotRecord } from '../../../../shared/party-life/meetings/record.ts'
 import { useDraft } from '../../../../shared/form/draft.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
-import { useSaveKey } from '../../../../shared/form/useSaveKey.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import { AgendaMinutes } from './AgendaMinutes.tsx'
@@ -19,6 +18,7 @@ import { AttachmentsField } from '../../../ui/field/AttachmentsField.tsx'
 import { Speeches } from './Speeches.tsx'
 import { RecordConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
 import { focusConflict } from '../../../../shared/form/ConflictTable.tsx'
+import { BaseForm } from '../../../../shared/form/BaseForm.tsx'
 
 const endOf = ({ actualStart, plannedStart, plannedEnd }: Gathering, now: string) =>
   proposedEnd(actualStart ?? plannedStart, plannedEnd, now)
@@ -34,9 +34,6 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
   const { problem } = putting
   const recording = useRecordForm(gathering, draft, problem)
   const { record, change, fields, error, isOvertaken } = recording
-  useEffect(() => {
-    if (problem) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
-  }, [problem])
 
   async function save() {
     if (form.current?.reportValidity() === false) return
@@ -47,15 +44,13 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
     toast(t('console.minutes.saved'))
   }
 
-  useSaveKey(form, () => void save().catch(() => {}))
-
   function drop() {
     draft.clear()
     toast(t('console.draft.dropped'), () => draft.set(record))
   }
 
   return (
-    <form ref={form} className="minutes" noValidate onSubmit={(event) => event.preventDefault()} aria-label={t('console.minutes.title')}>
+    <BaseForm ref={form} className="minutes" noValidate action={putting} onSend={save} aria-label={t('console.minutes.title')}>
       <header>
         <h3>{t('console.minutes.title')}</h3>
       </header>
@@ -92,7 +87,7 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
         <Button
           type={draft.changed || gathering.state === 'IN_PROGRESS' ? 'primary' : 'default'}
           loading={putting.busy}
-          onClick={() => void save().catch(() => {})}
+          onClick={() => form.current?.requestSubmit()}
         >
           {t('console.minutes.save')} <kbd>Ctrl S</kbd>
         </Button>
@@ -109,6 +104,6 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
           </button>
         )}
       </div>
-    </form>
+    </BaseForm>
   )
 }

@@ -21,7 +21,6 @@ import {
 import { useOperation } from '../../../../shared/query.ts'
 import { useDraft } from '../../../../shared/form/draft.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
-import { useSaveKey } from '../../../../shared/form/useSaveKey.ts'
 import { pathToGathering } from '../../../ui/urls.ts'
 import { useToast } from '../../../ui/toast.tsx'
 import { AgendaFields } from './AgendaFields.tsx'
@@ -29,6 +28,7 @@ import { PlanFields } from './PlanFields.tsx'
 import { SameMonth } from './SameMonth.tsx'
 import { PlanConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
 import { focusConflict } from '../../../../shared/form/ConflictTable.tsx'
+import { BaseForm } from '../../../../shared/form/BaseForm.tsx'
 
 interface NewPlanProps {
   selectedId: string
@@ -86,9 +86,6 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
   const { plan, kinds } = planning
   /** True if another user has changed the plan. Saving is blocked until the user resolves the conflict. */
   const hasConflict = before !== undefined && draft.changed && !same(draft.value.upon, baseline)
-  useEffect(() => {
-    if (putting.problem) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
-  }, [putting.problem])
 
   // For a new plan, focus the first field (the kinds).
   useEffect(() => {
@@ -106,8 +103,6 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
     onSaved(gathering)
   }
 
-  useSaveKey(form, () => void save().catch(() => {}))
-
   function drop() {
     const typed = draft.value
     draft.clear()
@@ -115,7 +110,7 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
   }
 
   return (
-    <form ref={form} className="plan" noValidate onSubmit={(event) => event.preventDefault()} aria-label={t('console.plan.title')}>
+    <BaseForm ref={form} className="plan" noValidate action={putting} onSend={save} aria-label={t('console.plan.title')}>
       {hasConflict && (
         <PlanConflict
           planning={planning}
@@ -143,7 +138,7 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
           type={before === undefined || draft.changed ? 'primary' : 'default'}
           loading={putting.busy}
           disabled={kinds.length === 0}
-          onClick={() => void save().catch(() => {})}
+          onClick={() => form.current?.requestSubmit()}
         >
           {t('console.plan.save')} <kbd>Ctrl ⏎</kbd>
         </Button>
@@ -156,6 +151,6 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
           </>
         )}
       </div>
-    </form>
+    </BaseForm>
   )
 }

@@ -1,6 +1,6 @@
 /** Finds a person's posts by full phone number. Each lookup is counted and audited, so the page searches only on submit. */
 import { Button, Input, type InputRef } from 'antd'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { findPostsOf } from '#contract/portal/posts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
@@ -14,6 +14,7 @@ import { pageTitle } from '../../../ui/navigation.ts'
 import { usePostColumns } from './columns.tsx'
 import type { PostAssignment } from './EndPost.tsx'
 import { PostPane } from './PostPane.tsx'
+import { SearchForm } from '../../../../shared/form/SearchForm.tsx'
 
 export function PersonPostsPage() {
   const t = useT()
@@ -25,8 +26,7 @@ export function PersonPostsPage() {
   const [openId, setOpenId] = useState<string>()
   const opened = found?.find(({ id }) => id === openId)
 
-  async function find(event: FormEvent) {
-    event.preventDefault()
+  async function find() {
     setFound(undefined)
     const { items } = await finding.run({ body: { phone } })
     setFound(items)
@@ -35,7 +35,7 @@ export function PersonPostsPage() {
 
   const list = (
     <>
-      <form className="exact" onSubmit={(event) => void find(event).catch(() => {})} noValidate>
+      <SearchForm className="exact" action={finding} ready={phone.length === 11} onSend={find} noValidate>
         <Field label={t('console.posts.phone')} hint={t('console.posts.phoneHint')} error={finding.problem?.of('body.phone')}>
           <Input
             ref={first}
@@ -49,7 +49,7 @@ export function PersonPostsPage() {
         <Button htmlType="submit" type="primary" loading={finding.busy} disabled={phone.length !== 11}>
           {t('console.posts.find')}
         </Button>
-      </form>
+      </SearchForm>
       {finding.problem?.of('body.phone') === undefined && <FormError problem={finding.problem} />}
       {found?.length === 0 && <Empty text={t('console.posts.noneOf')} />}
       {found !== undefined && found.length > 0 && (
