@@ -1,10 +1,10 @@
-import { AutoComplete, Button, Input, Modal } from 'antd'
-import { type SyntheticEvent, useState } from 'react'
+import { AutoComplete, Input, Modal } from 'antd'
 import { type ImportDetail, type ImportRow, putImportRow } from '#contract/administration/imports'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { Field } from '../../ui/field/Field.tsx'
-import { FormError } from '../../ui/field/FormError.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { useMemoryDraft } from '../../../shared/form/draft.ts'
 
 interface RowEditorProps {
   detail: ImportDetail
@@ -23,15 +23,22 @@ export function RowEditor({ row, ...props }: RowEditorProps & { row: ImportRow |
 
 function RowForm({ detail, row, onClose }: RowEditorProps & { row: ImportRow }) {
   const t = useT()
-  const [cells, setCells] = useState<Record<string, string>>({})
+  // Any cell may hold an identity number.
+  const draft = useMemoryDraft<{ cells: Record<string, string> }>({ cells: {} })
+  const { cells } = draft.value
   const saving = useAction(putImportRow)
   const isField = (key: string | null) => detail.fields.some((field) => field.key === key)
-  function save(event: SyntheticEvent) {
-    event.preventDefault()
-    saving.run({ params: { importId: detail.id, rowId: row.id }, body: { cells, confirmed: true } }).then(onClose, () => {})
-  }
   return (
-    <form className="import-editor" onSubmit={save}>
+    <Form
+      layout="compact"
+      draft={draft}
+      action={saving}
+      submitLabel={t('imports.preview.save')}
+      leaveLabel={t('imports.back')}
+      onSend={() => saving.run({ params: { importId: detail.id, rowId: row.id }, body: { cells, confirmed: true } })}
+      onDone={onClose}
+      onLeave={onClose}
+    >
       {row.problems
         .filter(({ field }) => !isField(field))
         .map(({ message }) => (
@@ -42,7 +49,7 @@ function RowForm({ detail, row, onClose }: RowEditorProps & { row: ImportRow }) 
       <div className="import-choices">
         {detail.fields.map(({ key, heading, required, hint, options }) => {
           const value = cells[key] ?? row.cells[key] ?? ''
-          const change = (text: string) => setCells({ ...cells, [key]: text })
+          const change = (text: string) => draft.change({ cells: { ...cells, [key]: text } })
           const problems = row.problems.filter(({ field }) => field === key).map(({ message }) => t(message))
           // A one-line input would drop the line breaks of a cell.
           const Text = row.cells[key]?.includes('\n') === true ? Input.TextArea : Input
@@ -51,7 +58,7 @@ function RowForm({ detail, row, onClose }: RowEditorProps & { row: ImportRow }) 
               key={key}
               label={`${t(heading)}${required ? ' *' : ''}`}
               hint={hint === null ? undefined : t(hint)}
-              error={problems.length === 0 || key in cells ? undefined : problems.join(' ')}
+              error={problems.length === 0 || key in cells ? saving.problem?.of(`body.cells.${key}`) : problems.join(' ')}
             >
               {options.length === 0 ? (
                 <Text value={value} onChange={({ target }) => change(target.value)} />
@@ -62,13 +69,6 @@ function RowForm({ detail, row, onClose }: RowEditorProps & { row: ImportRow }) 
           )
         })}
       </div>
-      <FormError problem={saving.problem} />
-      <div className="buttons">
-        <Button type="primary" htmlType="submit" loading={saving.busy}>
-          {t('imports.preview.save')}
-        </Button>
-        <Button onClick={onClose}>{t('imports.back')}</Button>
-      </div>
-    </form>
+    </Form>
   )
 }

@@ -11,13 +11,15 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { RoomRecord } from '../../../shared/core/rooms/lazy.ts'
 import { PanelMarks } from '../../../shared/appraisal/assessments/sessions/Calibration.tsx'
-import { PanelProgress, SessionErrorMessage, SessionStepLog } from '../../../shared/appraisal/assessments/sessions/parts.tsx'
+import { PanelProgress, SessionStepLog } from '../../../shared/appraisal/assessments/sessions/parts.tsx'
 import { followMilliseconds, isLive, tones } from '../../../shared/appraisal/assessments/sessions/translations.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type SelectedAssessment, WithAssessment } from './WithAssessment.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 type Row = ReturnsOf<typeof listProgress>['items'][number]
 type Expert = Row['panel'][number]
@@ -106,32 +108,34 @@ function SkipExpertForm({
   expert: Expert
 }) {
   const t = useT()
-  const [reason, setReason] = useState<string>()
-  const { run, busy, problem } = useAction(goOnWithout)
-  if (reason === undefined)
+  const [isOpen, setOpen] = useState(false)
+  const draft = useDraft(`skipExpert.${params.sessionId}.${accountId}`, { reason: '' })
+  const skipping = useAction(goOnWithout)
+  if (!isOpen)
     return (
-      <button type="button" className="text" onClick={() => setReason('')}>
+      <button type="button" className="text" onClick={() => setOpen(true)}>
         {t('sessions.office.goOn')}
         <span className="unseen"> {name}</span>
       </button>
     )
   return (
-    <form
+    <Form
       className="inset"
-      onSubmit={(event) => {
-        event.preventDefault()
-        run({ params, body: { accountId, reason } }).catch(() => {})
+      layout="compact"
+      draft={draft}
+      fields={{
+        reason: {
+          type: 'text',
+          label: t('sessions.office.why', { name }),
+          hint: t(standing === 'GIVEN' ? 'sessions.office.stillCounts' : 'sessions.office.lateNot'),
+          longest: 200,
+          wide: true,
+        },
       }}
-    >
-      <label className="session-ask">
-        <span>{t('sessions.office.why', { name })}</span>
-        <input required maxLength={200} value={reason} onChange={({ target }) => setReason(target.value)} />
-      </label>
-      <p className="quiet">{t(standing === 'GIVEN' ? 'sessions.office.stillCounts' : 'sessions.office.lateNot')}</p>
-      <SessionErrorMessage problem={problem} />
-      <button type="submit" className="button" disabled={busy}>
-        {t('sessions.office.goOnSure')}
-      </button>
-    </form>
+      action={skipping}
+      submitLabel={t('sessions.office.goOnSure')}
+      onSend={({ reason }) => skipping.run({ params, body: { accountId, reason } })}
+      onLeave={() => setOpen(false)}
+    />
   )
 }

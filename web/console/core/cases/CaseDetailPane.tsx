@@ -1,5 +1,5 @@
 /** Detail pane of a case: its answers, the steps that the user can take, and its timeline. */
-import { Button, Input } from 'antd'
+import { Button } from 'antd'
 import { lazy, Suspense, useState } from 'react'
 import { Link } from 'wouter'
 import { getCaseFile, getCasePaper } from '#contract/core/caseDocuments'
@@ -30,8 +30,6 @@ import { openFile } from '../../../shared/download.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Loading } from '../../../shared/states.tsx'
-import { Field } from '../../ui/field/Field.tsx'
-import { FormError } from '../../ui/field/FormError.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useCanOpenCase } from '../../ui/permissions.ts'
@@ -41,6 +39,8 @@ import { NewCaseForm } from './NewCaseForm.tsx'
 import { CaseForm } from './CaseForm.tsx'
 import { CaseSteps } from './CaseSteps.tsx'
 import { RevealReporter } from './RevealReporter.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 import './translations.ts'
 
 const ReportRecord = lazy(async () => ({ default: (await import('../../public-services/reports/ReportRecord.tsx')).ReportRecord }))
@@ -280,7 +280,8 @@ function ErasePersonalData({ organisationId, whole }: { organisationId: string; 
   const t = useT()
   const language = useLanguage()
   const erasing = useAction(eraseCase)
-  const [reason, setReason] = useState<string>()
+  const [isOpen, setOpen] = useState(false)
+  const draft = useDraft(`erase.${whole.id}`, { purpose: '' })
   const [gone, setGone] = useState<string>()
   if (whole.personal === 'erased') {
     return (
@@ -292,35 +293,26 @@ function ErasePersonalData({ organisationId, whole }: { organisationId: string; 
   if (whole.erasableOn !== undefined)
     return <p className="quiet">{t('console.cases.retained', { day: formatDate(whole.erasableOn, language) })}</p>
   if (whole.personal === 'kept') return null
-  if (reason === undefined) {
+  if (!isOpen) {
     return (
-      <Button type="link" danger onClick={() => setReason('')}>
+      <Button type="link" danger onClick={() => setOpen(true)}>
         {t('console.cases.erase')}
       </Button>
     )
   }
   return (
-    <form
-      className="member-form"
-      onSubmit={(event) => {
-        event.preventDefault()
-        erasing.run({ params: { organisationId, caseId: whole.id }, purpose: reason }).then(
-          (done) => setGone(done.gone),
-          () => {},
-        )
-      }}
-    >
-      <Field label={t('console.cases.eraseWhy')} wide>
-        <Input value={reason} required maxLength={200} onChange={(event) => setReason(event.target.value)} />
-      </Field>
-      <FormError problem={erasing.problem} />
-      <div className="buttons">
-        <Button danger htmlType="submit" loading={erasing.busy}>
-          {t('console.cases.eraseSure')}
-        </Button>
-        <Button onClick={() => setReason(undefined)}>{t('console.cancel')}</Button>
-      </div>
-    </form>
+    <Form
+      layout="compact"
+      draft={draft}
+      fields={{ purpose: { type: 'text', label: t('console.cases.eraseWhy'), longest: 200, wide: true } }}
+      ready={draft.value.purpose.trim() !== ''}
+      action={erasing}
+      submitLabel={t('console.cases.eraseSure')}
+      danger
+      onSend={({ purpose }) => erasing.run({ params: { organisationId, caseId: whole.id }, purpose })}
+      onDone={(done) => setGone(done.gone)}
+      onLeave={() => setOpen(false)}
+    />
   )
 }
 

@@ -1,5 +1,5 @@
 /** Shows the status of a case's certificate, with actions to print, reissue and revoke it. */
-import { Button, Input, type InputRef } from 'antd'
+import { Button } from 'antd'
 import { useState } from 'react'
 import { getCasePaper } from '#contract/core/caseDocuments'
 import { certificateStates, getCertificate, reissueCertificate, takeBackCertificate } from '#contract/core/certificates'
@@ -10,10 +10,10 @@ import { newId } from '../../../shared/device.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { openFile, useFileDownload } from '../../../shared/download.ts'
-import { Field } from '../../ui/field/Field.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
-import { useAutoFocus } from '../../ui/field/keyboard.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 const operations = { reissue: reissueCertificate, takeBack: takeBackCertificate }
 type CertificateAction = keyof typeof operations
@@ -74,27 +74,19 @@ function ReasonForm({
   const t = useT()
   const acting = useAction(operations[act])
   const [actId] = useState(newId)
-  const [reason, setReason] = useState('')
-  const first = useAutoFocus<InputRef>()
+  const draft = useDraft(`certificate.${act}.${params.caseId}`, { reason: '' })
   return (
-    <form
-      className="stack"
-      onSubmit={(event) => {
-        event.preventDefault()
-        acting.run({ params: { ...params, actId }, body: { reason } }).then(onClose, () => {})
-      }}
-    >
-      <p className="quiet">{t(messageKeys[act].means)}</p>
-      <Field label={t(messageKeys[act].why)} wide>
-        <Input value={reason} ref={first} required maxLength={200} onChange={(event) => setReason(event.target.value)} />
-      </Field>
-      <FormError problem={acting.problem} />
-      <div className="buttons">
-        <Button type="primary" danger={act === 'takeBack'} htmlType="submit" loading={acting.busy}>
-          {t(messageKeys[act].sure)}
-        </Button>
-        <Button onClick={onClose}>{t('console.cancel')}</Button>
-      </div>
-    </form>
+    <Form
+      layout="compact"
+      draft={draft}
+      intro={<p className="quiet">{t(messageKeys[act].means)}</p>}
+      fields={{ reason: { type: 'text', label: t(messageKeys[act].why), longest: 200, wide: true } }}
+      action={acting}
+      submitLabel={t(messageKeys[act].sure)}
+      danger={act === 'takeBack'}
+      onSend={(body) => acting.run({ params: { ...params, actId }, body })}
+      onDone={onClose}
+      onLeave={onClose}
+    />
   )
 }

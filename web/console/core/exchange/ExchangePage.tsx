@@ -119,9 +119,9 @@ function OutboundSection({ now, onOpen }: SectionProps & { onOpen: (id: string) 
       ))}
       {now.refusedThere > 0 && <StatusBadge tone="bad">{t('exchange.refusedThere', { count: now.refusedThere })}</StatusBadge>}
       {now.packages.some(({ state }) => state === 'LEFT') && (
-        <CodeForm label={t('exchange.typed')} onTyped={(text) => code.run({ body: { code: text } })} />
+        <CodeForm label={t('exchange.typed')} sentAs="code" action={code} onTyped={(text) => code.run({ body: { code: text } })} />
       )}
-      <FormError problem={make.problem ?? file.problem ?? code.problem ?? putBack.problem} />
+      <FormError problem={make.problem ?? file.problem ?? putBack.problem} />
     </section>
   )
 }
@@ -201,9 +201,14 @@ function PairingSection({ now }: SectionProps) {
       </div>
       {now.offered && <p className="quiet">{t('exchange.offered', now.offered)}</p>}
       {now.offered?.isMine === false && (
-        <CodeForm label={t('exchange.fingerprint')} onTyped={(fingerprint) => confirm.run({ body: { fingerprint } })} />
+        <CodeForm
+          label={t('exchange.fingerprint')}
+          sentAs="fingerprint"
+          action={confirm}
+          onTyped={(fingerprint) => confirm.run({ body: { fingerprint } })}
+        />
       )}
-      <FormError problem={offer.problem ?? confirm.problem} />
+      <FormError problem={offer.problem} />
     </section>
   )
 }

@@ -1,7 +1,10 @@
 /** Inputs for data from the other zone: files and typed codes. */
-import { Button, Input } from 'antd'
-import { useRef, useState } from 'react'
+import { Button } from 'antd'
+import { useRef } from 'react'
+import type { Problem } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { useMemoryDraft } from '../../../shared/form/draft.ts'
 
 export function ChooseFilesButton({
   label,
@@ -33,24 +36,27 @@ export function ChooseFilesButton({
   )
 }
 
-export function CodeForm({ label, onTyped }: { label: string; onTyped: (text: string) => Promise<unknown> }) {
+interface CodeFormProps {
+  label: string
+  /** The code's name in the request body. */
+  sentAs: string
+  action: { busy: boolean; problem: Problem | null }
+  onTyped: (text: string) => Promise<unknown>
+}
+
+export function CodeForm({ label, sentAs, action, onTyped }: CodeFormProps) {
   const t = useT()
-  const [text, setText] = useState('')
+  const draft = useMemoryDraft({ text: '' })
   return (
-    <form
-      className="exchange-row"
-      onSubmit={(event) => {
-        event.preventDefault()
-        void onTyped(text).then(
-          () => setText(''),
-          () => {},
-        )
-      }}
-    >
-      <Input aria-label={label} placeholder={label} value={text} autoComplete="off" onChange={({ target }) => setText(target.value)} />
-      <Button htmlType="submit" disabled={text === ''}>
-        {t('exchange.confirm')}
-      </Button>
-    </form>
+    <Form
+      layout="inline"
+      className="exact"
+      draft={draft}
+      fields={{ text: { type: 'text', label, example: label, longest: 60, wide: true, sentAs } }}
+      ready={draft.value.text !== ''}
+      action={action}
+      submitLabel={t('exchange.confirm')}
+      onSend={({ text }) => onTyped(text)}
+    />
   )
 }

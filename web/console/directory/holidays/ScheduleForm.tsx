@@ -3,16 +3,15 @@ import { Alert, Button, Input } from 'antd'
 import { useState } from 'react'
 import { putHolidaySchedule } from '#contract/directory/holidays'
 import { type HolidaySchedule, holidayScheduleProblems, parseHolidayNotice } from '#rules'
-import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { byRow } from '../../../shared/form/mergeRows.ts'
 import { type TranslationKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { refreshInstallation } from '../../../shared/installation.ts'
 import { useAction } from '../../../shared/query.ts'
-import { useFormValues } from '../../../shared/questions.ts'
 import { DayField } from '../../ui/field/DayField.tsx'
 import { Field } from '../../ui/field/Field.tsx'
-import { FormError } from '../../ui/field/FormError.tsx'
 import { YearCalendar } from './YearCalendar.tsx'
+import { Form } from '../../ui/field/Form.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 interface ScheduleFormProps {
   organisationId: string
@@ -27,7 +26,7 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
   const t = useT()
   const localize = useLocalize()
   const saving = useAction(putHolidaySchedule)
-  const edit = useFormValues({
+  const edit = useDraft(`holidays.${initial.year}`, {
     year: initial.year,
     source: initial.source,
     holidays: initial.holidays,
@@ -38,7 +37,6 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
   const [submitted, setSubmitted] = useState(false)
   const { year, source, holidays, workdays } = draft
   const labels = {
-    source: t('holidays.source'),
     holidays: byRow<Holidays[number]>(
       t('holidays.daysOff'),
       [({ from }) => from, ({ name }) => name],
@@ -57,41 +55,35 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
     const body = { source, holidays, workdays, version: draft.version }
     // The schedules are not a query, so they must be refreshed here after a conflict too.
     await saving.run({ params: { organisationId, year: String(year) }, body }).finally(refreshInstallation)
+    edit.clear()
     onClose()
   }
 
   return (
     <>
-      <form
-        className="card stack"
-        aria-label={t('holidays.title', { year })}
-        onSubmit={(event) => {
-          event.preventDefault()
-          // The error is shown from `saving.problem`.
-          save().catch(() => {})
-        }}
+      <Form
+        className="card"
+        layout="compact"
+        label={t('holidays.title', { year })}
+        draft={edit}
+        keepsDraft
+        intro={<PasteNotice year={year} onRead={(read) => change({ ...read, source: read.source || source })} />}
+        fields={{ source: { type: 'text', label: t('holidays.source'), hint: t('holidays.sourceHint'), longest: 120, wide: true } }}
+        conflictLabels={labels}
+        action={saving}
+        submitLabel={t('holidays.save')}
+        leaveLabel={t('holidays.cancel')}
+        onSend={save}
+        onLeave={onClose}
       >
-        <PasteNotice year={year} onRead={(read) => change({ ...read, source: read.source || source })} />
-        <Field label={t('holidays.source')} hint={t('holidays.sourceHint')} wide>
-          <Input value={source} maxLength={120} onChange={({ target }) => change({ source: target.value })} />
-        </Field>
         <HolidayRows holidays={holidays} onChange={(next) => change({ holidays: next })} />
         <WorkdayRows workdays={workdays} onChange={(next) => change({ workdays: next })} />
         {(submitted || isComplete) &&
           [...new Set(problems)].map((text) => (
             <Alert key={text} type="error" showIcon style={{ background: 'var(--surface)' }} title={text} />
           ))}
-        <EditConflict edit={edit} labels={labels} problem={saving.problem}>
-          <FormError problem={saving.problem} />
-        </EditConflict>
-        <div className="buttons">
-          <Button type="primary" htmlType="submit" loading={saving.busy}>
-            {t('holidays.save')}
-          </Button>
-          <Button onClick={onClose}>{t('holidays.cancel')}</Button>
-          <span className="quiet">{t('holidays.effect')}</span>
-        </div>
-      </form>
+        <p className="quiet">{t('holidays.effect')}</p>
+      </Form>
       <YearCalendar schedule={{ ...draft, holidays: holidays.filter(({ from }) => from !== '') }} />
     </>
   )

@@ -1,16 +1,14 @@
-import { Button, Input } from 'antd'
-import { type ReactElement, useState } from 'react'
+import type { ReactElement } from 'react'
 import { bulkEditFields, previewMemberEdits } from '#contract/directory/memberEdits'
 import { listChildOrganisations } from '#contract/directory/organisations'
 import type { Words } from '#contract/vocabulary'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { Field } from '../../ui/field/Field.tsx'
-import { FormError } from '../../ui/field/FormError.tsx'
-import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { educations, ethnicities } from './codes.ts'
 import type { MemberListRow } from './columns.tsx'
 import { useCodeWords } from './translations.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { useMemoryDraft } from '../../../shared/form/draft.ts'
 
 type EditField = (typeof bulkEditFields)[number]
 
@@ -34,8 +32,8 @@ export function BulkEditForm({ organisationId, members, onPreview }: BulkEditFor
   const t = useT()
   const codeWords = useCodeWords()
   const previewing = useAction(previewMemberEdits)
-  const [field, setField] = useState<EditField>('work')
-  const [value, setValue] = useState('')
+  const draft = useMemoryDraft<{ field: EditField; value: string }>({ field: 'work', value: '' })
+  const { field, value } = draft.value
   const branchId = members[0]?.organisationId ?? organisationId
   const isOneBranch = members.every((member) => member.organisationId === branchId)
   const children = useOperation(listChildOrganisations, { params: { organisationId: branchId }, query: {} }, { enabled: isOneBranch })
@@ -59,40 +57,31 @@ export function BulkEditForm({ organisationId, members, onPreview }: BulkEditFor
     const rows = members.map((member, n) => ({ member, to, from: items[n]?.from ?? '', skipped: items[n]?.skipped ?? null }))
     onPreview({ organisationId, field, stage: 'preview', rows, nameOf: choice?.nameOf ?? ((text) => text || t('memberEdits.blank')) })
   }
+  const label = t('memberEdits.to')
   return (
-    <form
-      className="bulk-form"
-      onSubmit={(event) => {
-        event.preventDefault()
-        preview().catch(() => {})
-      }}
-    >
-      <p>{t('memberEdits.selected', { count: members.length })}</p>
-      <Field label={t('memberEdits.field')} hint={groups.length === 0 ? t('memberEdits.groupHint') : undefined}>
-        <NativeSelect<EditField>
-          value={field}
-          options={bulkEditFields.filter((each) => each !== 'groupId' || groups.length > 0)}
-          nameOf={(each) => t(bulkEditFields.words[each])}
-          onChoose={(next) => {
-            setField(next ?? field)
-            setValue('')
+    <Form
+      layout="compact"
+      draft={draft}
+      keepsDraft
+      intro={<p>{t('memberEdits.selected', { count: members.length })}</p>}
+      fields={{
+        field: {
+          type: 'one of',
+          label: t('memberEdits.field'),
+          hint: groups.length === 0 ? t('memberEdits.groupHint') : undefined,
+          wide: true,
+          options: bulkEditFields.filter((each) => each !== 'groupId' || groups.length > 0),
+          nameOf: (each: EditField) => t(bulkEditFields.words[each]),
+          also() {
             previewing.reset()
-          }}
-        />
-      </Field>
-      <Field label={t('memberEdits.to')} error={previewing.problem?.fields.find(({ path }) => path === 'body.value')?.message}>
-        {choice ? (
-          <NativeSelect {...choice} value={value} onChoose={(next) => setValue(next ?? '')} />
-        ) : (
-          <Input value={value} onChange={({ target }) => setValue(target.value)} />
-        )}
-      </Field>
-      <FormError problem={previewing.problem} except={['body.value']} />
-      <div className="selection-actions">
-        <Button type="primary" htmlType="submit" loading={previewing.busy}>
-          {t('memberEdits.preview')}
-        </Button>
-      </div>
-    </form>
+            return { value: '' }
+          },
+        },
+        value: choice ? { type: 'one of', label, wide: true, ...choice } : { type: 'text', label, wide: true, longest: 200 },
+      }}
+      action={previewing}
+      submitLabel={t('memberEdits.preview')}
+      onSend={preview}
+    />
   )
 }

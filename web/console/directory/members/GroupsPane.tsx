@@ -1,14 +1,14 @@
 /** Pane for creating, editing and dissolving the party groups (党小组) of a branch. */
 import { Button } from 'antd'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { type Branch, type Group, useGroupForm, useGroups, useGroupSummary } from '../../../shared/directory/members/groups.ts'
-import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { CheckboxChips } from '../../ui/field/CheckboxChips.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { Form } from '../../ui/field/Form.tsx'
 import '../../../shared/directory/members/sharedTranslations.ts'
 
 export function GroupsPane({ branchId }: { branchId: string }) {
@@ -62,43 +62,40 @@ interface GroupEditorProps {
 
 function GroupEditor({ branchId, branch, group, onClose }: GroupEditorProps) {
   const t = useT()
-  const form = useGroupForm(branchId, branch, group, onClose)
+  const form = useGroupForm(branchId, branch, group, onClose, `group.${branchId}.${group?.id ?? 'new'}`)
   const { value, change, error, busy, problem } = form
   const [ending, setEnding] = useState(false)
 
-  function submit(event: FormEvent) {
-    event.preventDefault()
-    form.save()
-  }
-
+  if (ending)
+    return (
+      <ConfirmPanel
+        label={t('shared.groups.end')}
+        submitLabel={t('shared.groups.end')}
+        cancelLabel={t('console.cancel')}
+        busy={busy}
+        onConfirm={form.end}
+        onCancel={() => setEnding(false)}
+      >
+        <p>{t('shared.groups.ending', { name: group?.name })}</p>
+        <FormError problem={problem} />
+      </ConfirmPanel>
+    )
   return (
-    <form className="member-form" onSubmit={submit} noValidate>
-      <Fields value={value} change={change} error={error} fields={form.about} />
+    <Form
+      layout="compact"
+      draft={form.conflict.edit}
+      keepsDraft
+      fields={{ name: { ...form.about.name, wide: true } }}
+      toldBelow={{ leaderId: form.led.leaderId.label }}
+      conflictLabels={form.conflict.labels}
+      action={form}
+      submitLabel={t('shared.groups.save')}
+      onSend={() => Promise.resolve(form.save())}
+      onLeave={onClose}
+      renderMore={() => group !== undefined && <Button onClick={() => setEnding(true)}>{t('shared.groups.end')}</Button>}
+    >
       <CheckboxChips label={t('shared.groups.members')} chosen={form.memberIds} options={form.people} onChange={form.setMemberIds} />
       <Fields value={value} change={change} error={error} fields={form.led} />
-      <EditConflict {...form.conflict}>
-        <FormError problem={problem} except={['body.name', 'body.leaderId']} />
-      </EditConflict>
-      {ending ? (
-        <ConfirmPanel
-          label={t('shared.groups.end')}
-          submitLabel={t('shared.groups.end')}
-          cancelLabel={t('console.cancel')}
-          busy={busy}
-          onConfirm={form.end}
-          onCancel={() => setEnding(false)}
-        >
-          <p>{t('shared.groups.ending', { name: group?.name })}</p>
-        </ConfirmPanel>
-      ) : (
-        <div className="buttons">
-          <Button htmlType="submit" type="primary" loading={busy}>
-            {t('shared.groups.save')}
-          </Button>
-          <Button onClick={onClose}>{t('console.cancel')}</Button>
-          {group !== undefined && <Button onClick={() => setEnding(true)}>{t('shared.groups.end')}</Button>}
-        </div>
-      )}
-    </form>
+    </Form>
   )
 }

@@ -1,15 +1,12 @@
 /** The forms of an asset's detail pane: title and licence, and trimming. */
-import { Button, Input } from 'antd'
-import { type FormEvent, type ReactElement, useState } from 'react'
+import { Button } from 'antd'
+import type { ReactElement } from 'react'
 import { trimAsset, updateAsset } from '#contract/media/library'
-import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { formatBytes } from '../../../shared/formatBytes.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { formatTimeMark, parseTimeMark } from '../../../shared/media/player/timeMarks.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../../shared/form/draft.ts'
-import { Field } from '../../ui/field/Field.tsx'
-import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { useToast } from '../../ui/toast.tsx'
@@ -58,55 +55,43 @@ export function TrimForm({ asset, seconds }: { asset: AssetDetail; seconds: numb
     end: formatTrimMark(saved.end),
     version: asset.trimVersion,
   })
-  const [isSubmitted, setSubmitted] = useState(false)
   const secondsOf = (edge: 'start' | 'end') => (draft.value[edge] === draft.saved[edge] ? saved[edge] : parseTimeMark(draft.value[edge]))
+  const [start, end] = [secondsOf('start'), secondsOf('end')]
+  const trim = start === undefined || end === undefined ? null : { start, end }
+  const save = (next: AssetDetail['trim']) => trimming.run({ params: paramsOf(asset), body: { trim: next, version: draft.value.version } })
+  const fieldOf = (edge: 'start' | 'end') =>
+    ({
+      type: 'text',
+      label: t(`mediaLibrary.trim.${edge}`),
+      longest: 12,
+      sentAs: `trim.${edge}`,
+      hint: (
+        <button type="button" className="text" onClick={() => draft.change({ [edge]: formatTrimMark(saved.start + seconds) })}>
+          {t('mediaLibrary.trim.useCurrent')}
+        </button>
+      ),
+    }) as const
 
-  function save(trim: AssetDetail['trim']): void {
-    trimming.run({ params: paramsOf(asset), body: { trim, version: draft.value.version } }).then(
+  function restore(): void {
+    save(null).then(
       () => draft.clear(),
       () => {},
     )
   }
 
-  function submit(event: FormEvent): void {
-    event.preventDefault()
-    const [start, end] = [secondsOf('start'), secondsOf('end')]
-    setSubmitted(true)
-    if (start !== undefined && end !== undefined) save({ start, end })
-  }
-
+  const badTime = t('mediaLibrary.trim.badTime')
   return (
-    <form className="member-form" onSubmit={submit}>
-      <fieldset>
-        {(['start', 'end'] as const).map((edge) => (
-          <Field
-            key={edge}
-            label={t(`mediaLibrary.trim.${edge}`)}
-            error={isSubmitted && secondsOf(edge) === undefined ? t('mediaLibrary.trim.badTime') : undefined}
-            hint={
-              <button type="button" className="text" onClick={() => draft.change({ [edge]: formatTrimMark(saved.start + seconds) })}>
-                {t('mediaLibrary.trim.useCurrent')}
-              </button>
-            }
-          >
-            <Input value={draft.value[edge]} onChange={({ target }) => draft.change({ [edge]: target.value })} />
-          </Field>
-        ))}
-      </fieldset>
+    <Form
+      layout="compact"
+      draft={draft}
+      fields={{ start: fieldOf('start'), end: fieldOf('end') }}
+      errors={{ 'trim.start': start === undefined && badTime, 'trim.end': end === undefined && badTime }}
+      action={trimming}
+      submitLabel={t('mediaLibrary.trim.submit')}
+      onSend={() => save(trim)}
+      renderMore={() => asset.trim !== null && <Button onClick={restore}>{t('mediaLibrary.trim.restore')}</Button>}
+    >
       <p className="quiet">{t('mediaLibrary.trim.hint', { length: formatTimeMark(originalSeconds) })}</p>
-      <EditConflict
-        edit={draft}
-        labels={{ start: t('mediaLibrary.trim.start'), end: t('mediaLibrary.trim.end') }}
-        problem={trimming.problem}
-      >
-        <FormError problem={trimming.problem} />
-      </EditConflict>
-      <div className="buttons">
-        <Button type="primary" htmlType="submit" loading={trimming.busy}>
-          {t('mediaLibrary.trim.submit')}
-        </Button>
-        {asset.trim !== null && <Button onClick={() => save(null)}>{t('mediaLibrary.trim.restore')}</Button>}
-      </div>
-    </form>
+    </Form>
   )
 }

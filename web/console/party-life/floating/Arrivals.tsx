@@ -4,7 +4,6 @@
  */
 import { PrinterOutlined } from '@ant-design/icons'
 import { Button, Input, type InputRef } from 'antd'
-import { type FormEvent, useState } from 'react'
 import { takeIn } from '#contract/party-life/floating'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { newId } from '../../../shared/device.ts'
@@ -12,9 +11,6 @@ import { useT } from '../../../shared/i18n.ts'
 import { usePrintArea } from '../../../shared/print.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
 import { useAction } from '../../../shared/query.ts'
-import { DayField } from '../../ui/field/DayField.tsx'
-import { Field } from '../../ui/field/Field.tsx'
-import { FormError } from '../../ui/field/FormError.tsx'
 import { useAutoFocus } from '../../ui/field/keyboard.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { useUrlState } from '../../ui/urls.ts'
@@ -23,6 +19,8 @@ import { SplitView } from '../../ui/list/SplitView.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { RegistrationPane } from './RegistrationPane.tsx'
 import type { Registration } from './labels.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { useMemoryDraft } from '../../../shared/form/draft.ts'
 
 export function Arrivals({ organisation }: { organisation: Organisation }) {
   const t = useT()
@@ -54,61 +52,63 @@ function ArrivalForm({ organisation, onTaken }: { organisation: Organisation; on
   const toast = useToast()
   const today = useToday()
   const field = useAutoFocus<InputRef>()
-  const [presented, setPresented] = useState('')
-  const [on, setOn] = useState<string | null>(today)
-  const [stepId, setStep] = useState(newId)
-  const { run, busy, problem, reset } = useAction(takeIn)
+  // The scanned code is a credential. A new text needs a new step id, while a retry keeps it.
+  const draft = useMemoryDraft({ presented: '', on: today, stepId: '' })
+  const arriving = useAction(takeIn)
+  const { on, stepId } = draft.value
+  const presented = normalizeScan(draft.value.presented)
 
-  function submit(event: FormEvent) {
-    event.preventDefault()
-    if (normalizeScan(presented) === '' || on === null || busy) return
-    const finish = (registration: Registration) => {
-      toast(t('console.floating.arrive.done', { name: registration.name }))
-      setPresented('')
-      setStep(newId())
-      onTaken(registration.id)
-      field.current?.focus()
-    }
-    // On error, select the text so that the next scan replaces it.
-    run({ params: { organisationId: organisation.id, stepId }, body: { presented: normalizeScan(presented), on } }).then(finish, () =>
-      field.current?.select(),
-    )
+  function scan(text: string): void {
+    if (arriving.problem !== null) arriving.reset()
+    draft.change({ presented: text, stepId: newId() })
   }
+
+  function finish(registration: Registration): void {
+    toast(t('console.floating.arrive.done', { name: registration.name }))
+    scan('')
+    onTaken(registration.id)
+    field.current?.focus()
+  }
+
+  // On error, select the text so that the next scan replaces it.
+  const send = () =>
+    arriving
+      .run({ params: { organisationId: organisation.id, stepId }, body: { presented, on } })
+      .then(finish, () => field.current?.select())
 
   return (
     <section className="card" aria-labelledby="arrive">
       <h3 id="arrive">{t('console.floating.arrive.title', { name: organisation.shortName })}</h3>
       <p className="quiet">{t('console.floating.arrive.note')}</p>
-      <form onSubmit={submit}>
-        <Field
-          label={t('console.floating.arrive.presented')}
-          hint={t('console.floating.arrive.hint')}
-          error={problem?.of('body.presented')}
-        >
-          <Input
-            ref={field}
-            size="large"
-            autoComplete="off"
-            spellCheck={false}
-            maxLength={900}
-            value={presented}
-            onChange={(event) => {
-              if (problem !== null) reset()
-              setPresented(event.target.value)
-              setStep(newId())
-            }}
-          />
-        </Field>
-        <Field label={t('console.floating.arrive.on')} error={problem?.of('body.on')}>
-          <DayField value={on} onDay={setOn} />
-        </Field>
-        <FormError problem={problem} except={['body.']} />
-        <div className="buttons">
-          <Button type="primary" htmlType="submit" loading={busy} disabled={normalizeScan(presented) === '' || on === null}>
-            {t('console.floating.arrive.do')}
-          </Button>
-        </div>
-      </form>
+      <Form
+        layout="compact"
+        draft={draft}
+        keepsDraft
+        fields={{
+          presented: {
+            type: 'own',
+            label: t('console.floating.arrive.presented'),
+            hint: t('console.floating.arrive.hint'),
+            wide: true,
+            field: (
+              <Input
+                ref={field}
+                size="large"
+                autoComplete="off"
+                spellCheck={false}
+                maxLength={900}
+                value={draft.value.presented}
+                onChange={({ target }) => scan(target.value)}
+              />
+            ),
+          },
+          on: { type: 'day', label: t('console.floating.arrive.on'), needed: true },
+        }}
+        ready={presented !== ''}
+        action={arriving}
+        submitLabel={t('console.floating.arrive.do')}
+        onSend={send}
+      />
       <h4>{t('console.follows')}</h4>
       <ul className="effects points">
         <li>{t('console.floating.arrive.then.sign')}</li>

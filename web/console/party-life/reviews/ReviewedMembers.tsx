@@ -6,15 +6,14 @@ import { call } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { FormError } from '../../ui/field/FormError.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { DataTable } from '../../ui/list/DataTable.tsx'
 import { useReviewedColumns } from './columns.tsx'
 import { type Grade, noVotes, type Review, type ReviewedMember, type Votes } from './review.ts'
-import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { versionToSend } from '../../../shared/form/mergeEdits.ts'
-import { useFormValues } from '../../../shared/questions.ts'
+import { Form } from '../../ui/field/Form.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 interface ReviewedMembersProps {
   review: Review
@@ -68,10 +67,10 @@ const toTallyValues = ({ massVoters, version, people }: Review): TallyValues => 
 function TallyForm({ review, onClose }: { review: Review; onClose: () => void }) {
   const t = useT()
   const toast = useToast()
-  const { run, busy, problem } = useAsyncAction((send: () => Promise<Review>) => send())
-  const edit = useFormValues(toTallyValues(review))
-  const { massVoters } = edit.value
+  const saving = useAsyncAction((send: () => Promise<Review>) => send())
   const { organisationId, year } = review
+  const edit = useDraft(`tallies.${organisationId}.${year}`, toTallyValues(review))
+  const { massVoters } = edit.value
   // Users cannot enter the votes about themselves.
   const ownMemberId = useSession().me.member?.memberId
   const people = review.people.filter(({ memberId }) => memberId !== ownMemberId)
@@ -85,10 +84,13 @@ function TallyForm({ review, onClose }: { review: Review; onClose: () => void })
   async function save() {
     const rows = people.map(({ memberId }) => ({ memberId, paper: votesOf(memberId, 'paper'), masses: votesOf(memberId, 'masses') }))
     const params = { organisationId, year }
-    await run(async () => {
+    await saving.run(async () => {
       // A tick in the preparation list also raises the review's version, and the page may not have loaded it yet.
       const saved = toTallyValues(await call(getReview, { params }))
-      return call(putTallies, { params, body: { massVoters, rows, version: versionToSend({ ...edit, saved }) } })
+      return call(putTallies, {
+        params,
+        body: { massVoters, rows, version: versionToSend({ base: edit.base ?? edit.saved, value: edit.value, saved }) },
+      })
     })
     toast(t('console.reviews.saved'))
     onClose()
@@ -109,18 +111,23 @@ function TallyForm({ review, onClose }: { review: Review; onClose: () => void })
   )
 
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        void save().catch(() => {})
+    <Form
+      layout="compact"
+      draft={edit}
+      intro={<p className="quiet">{t('console.reviews.talliesHint')}</p>}
+      fields={{
+        massVoters: {
+          type: 'own',
+          label: t('console.reviews.massVoters'),
+          field: <CountInput value={massVoters} onCount={(count) => edit.change({ massVoters: count })} />,
+        },
       }}
-      noValidate
+      conflictLabels={Object.fromEntries(rowLabels)}
+      action={saving}
+      submitLabel={t('console.reviews.saveTallies')}
+      onSend={save}
+      onLeave={onClose}
     >
-      <p className="quiet">{t('console.reviews.talliesHint')}</p>
-      <label className="buttons">
-        {t('console.reviews.massVoters')}
-        <CountInput value={massVoters} onCount={(count) => edit.change({ massVoters: count })} />
-      </label>
       <DataTable
         embedded
         label={t('console.reviews.paper')}
@@ -132,20 +139,7 @@ function TallyForm({ review, onClose }: { review: Review; onClose: () => void })
           { key: 'masses', title: t('console.reviews.masses'), cell: (row) => grades.map((grade) => cell(row, 'masses', grade)) },
         ]}
       />
-      <EditConflict
-        edit={edit}
-        labels={{ ...Object.fromEntries(rowLabels), massVoters: t('console.reviews.massVoters') }}
-        problem={problem}
-      >
-        <FormError problem={problem} />
-      </EditConflict>
-      <div className="buttons">
-        <Button htmlType="submit" type="primary" loading={busy}>
-          {t('console.reviews.saveTallies')}
-        </Button>
-        <Button onClick={onClose}>{t('console.cancel')}</Button>
-      </div>
-    </form>
+    </Form>
   )
 }
 

@@ -3,8 +3,9 @@ import { useState } from 'react'
 import { listGroups, putGroup } from '#contract/directory/groups'
 import type { ReturnsOf } from '#contract/operation'
 import { newId } from '../../device.ts'
+import { useDraft } from '../../form/draft.ts'
 import { useLocalize, useT } from '../../i18n.ts'
-import { optionsFrom, type Questions, useFormValues } from '../../questions.ts'
+import { optionsFrom, type Questions } from '../../questions.ts'
 import { useAction, useOperation } from '../../query.ts'
 import './sharedTranslations.ts'
 
@@ -36,8 +37,15 @@ export function useGroupSummary(branch: Branch, { id, leaderId }: Group): { led:
 /**
  * Manages the form for a new or existing group.
  * @param onDone called after the group is saved or ended
+ * @param draftName stores the input as a draft under this name
  */
-export function useGroupForm(organisationId: string, branch: Branch, group: Group | undefined, onDone: () => void) {
+export function useGroupForm(
+  organisationId: string,
+  branch: Branch,
+  group: Group | undefined,
+  onDone: () => void,
+  draftName: string | null = null,
+) {
   const t = useT()
   const names = useNames(branch)
   const saveAction = useAction(putGroup)
@@ -47,7 +55,7 @@ export function useGroupForm(organisationId: string, branch: Branch, group: Grou
     .map((number) => t('shared.groups.usual', { number }))
     .find((each) => !branch.items.some((known) => known.name === each))
   const stored = branch.items.find(({ id }) => id === groupId) ?? group
-  const edit = useFormValues({
+  const edit = useDraft(draftName, {
     name: stored?.name ?? defaultName ?? '',
     memberIds: branch.people.filter((person) => person.groupId === groupId).map(({ id }) => id),
     leaderId: stored?.leaderId ?? '',
@@ -62,10 +70,14 @@ export function useGroupForm(organisationId: string, branch: Branch, group: Grou
     memberIds: { label: t('shared.groups.members'), format: (ids: string[]) => ids.map(nameOf).join(t('shared.confirmers.and')) },
     leaderId: { label: t('shared.groups.leader'), format: nameOf },
   }
+  function finish(): void {
+    edit.clear()
+    onDone()
+  }
   const put = (ended: boolean) =>
     void saveAction
       .run({ params: { organisationId, groupId }, body: { name, memberIds, leaderId: leaderId || null, ended, version } })
-      .then(onDone, () => {})
+      .then(finish, () => {})
   return {
     value: { ...typed, leaderId },
     change,

@@ -9,12 +9,14 @@ import { dayOf, shiftedEnd, momentAt, timeOf } from '../../dates.ts'
 import { useCorrectionPreview } from './correctionPreview.ts'
 import { type Gathering, useGatheringMutation } from './gathering.ts'
 import { dynamicKey, useT } from '../../i18n.ts'
-import { type Questions, useFormValues } from '../../questions.ts'
+import type { Questions } from '../../questions.ts'
+import { useDraft } from '../../form/draft.ts'
 import './sharedTranslations.ts'
 
 export type ActionWithReason = 'postpone' | 'cancel' | 'giveBack' | 'void'
 
-export function useActionWithReason(gathering: Gathering, action: ActionWithReason) {
+/** @param draftName stores the input as a draft under this name */
+export function useActionWithReason(gathering: Gathering, action: ActionWithReason, draftName: string | null = null) {
   const t = useT()
   const { plannedStart, version, recorderName: recorder, state } = gathering
   // Only a postponement replaces values that the form holds.
@@ -24,7 +26,7 @@ export function useActionWithReason(gathering: Gathering, action: ActionWithReas
     reason: '',
     version: action === 'postpone' ? version : undefined,
   }
-  const answers = useFormValues(initial)
+  const answers = useDraft(draftName, initial)
   const { run, ...step } = useGatheringMutation(gathering)
   const { day, from, reason } = answers.value
   const start = momentAt(day, from)

@@ -10,14 +10,12 @@ import { useT } from '../../../../shared/appraisal/assessments/panels/translatio
 import { useAction } from '../../../../shared/query.ts'
 import { DayField } from '../../../ui/field/DayField.tsx'
 import { Field } from '../../../ui/field/Field.tsx'
-import { FormError } from '../../../ui/field/FormError.tsx'
-import { Fields } from '../../../ui/form/Fields.tsx'
 import { NumberField } from '../../../ui/field/NumberField.tsx'
 import { TimeField } from '../../../ui/field/TimeField.tsx'
 import { useToday } from '../../../ui/field/today.ts'
 import type { PanelsProps } from './WithPanels.tsx'
-import { useFormValues } from '../../../../shared/questions.ts'
-import { EditConflict } from '../../../../shared/form/EditConflict.tsx'
+import { Form } from '../../../ui/field/Form.tsx'
+import { useDraft } from '../../../../shared/form/draft.ts'
 
 type Body = BodyOf<typeof putSchedule>
 
@@ -42,8 +40,8 @@ export function ScheduleConstraintsForm({ params, held, onSend, onDone }: Panels
   const t = useT()
   const language = useLanguage()
   const today = useToday()
-  const { run, busy, problem } = useAction(putSchedule)
-  const edit = useFormValues({
+  const solving = useAction(putSchedule)
+  const edit = useDraft(`schedule.${params.assessmentId}`, {
     ...(held.frame ?? { ...defaultConstraints, days: [workingDayFrom(addDays(today, 7), held.county)] }),
     former: formerMethodsOf(held),
     version: held.scheduleVersion,
@@ -52,24 +50,20 @@ export function ScheduleConstraintsForm({ params, held, onSend, onDone }: Panels
   const setFormer = (next: Body['former']) => edit.change({ former: next })
   const [obstacle, setObstacle] = useState<ReturnsOf<typeof putSchedule>['obstacle']>(null)
   const { days, hours } = frame
-  function solve(next: Body['frame']) {
+  async function solve(next: Body['frame']): Promise<void> {
     edit.change(next)
     onSend()
-    run({ params, body: { frame: next, former, version } }).then(
-      (found) => (found.obstacle ? setObstacle(found.obstacle) : onDone()),
-      () => setObstacle(null),
-    )
+    setObstacle(null)
+    const found = await solving.run({ params, body: { frame: next, former, version } })
+    if (found.obstacle) return setObstacle(found.obstacle)
+    edit.clear()
+    onDone()
   }
+  const formerError = (n: number, name: string) => solving.problem?.of(`body.former.${n}.${name}`)
   const changeFormer = (n: number, part: Partial<Body['former'][number]>) =>
     setFormer(former.map((each, at) => (at === n ? { ...each, ...part } : each)))
-  return (
-    <form
-      className="card panels-form"
-      onSubmit={(event) => {
-        event.preventDefault()
-        solve(frame)
-      }}
-    >
+  const times = (
+    <>
       <h2>{t('panels.frame.title', { units: held.units.length })}</h2>
       <div className="frame-row">
         {days.map((day, n) => (
@@ -102,29 +96,49 @@ export function ScheduleConstraintsForm({ params, held, onSend, onDone }: Panels
           )),
         )}
       </div>
-      <div className="frame-row">
-        <Fields
-          value={edit.value}
-          change={edit.change}
-          error={() => undefined}
-          fields={{
-            reading: { type: 'count', label: t('panels.frame.reading'), most: 120 },
-            talk: { type: 'count', label: t('panels.frame.talk'), most: 240 },
-            pause: { type: 'count', label: t('panels.frame.pause'), most: 60 },
-            rooms: { type: 'count', label: t('panels.frame.rooms'), most: 20 },
-          }}
-        />
-      </div>
+    </>
+  )
+  return (
+    <Form
+      className="card panels-form"
+      layout="compact"
+      draft={edit}
+      keepsDraft
+      intro={times}
+      fields={{
+        reading: { type: 'count', label: t('panels.frame.reading'), most: 120, sentAs: 'frame.reading' },
+        talk: { type: 'count', label: t('panels.frame.talk'), most: 240, sentAs: 'frame.talk' },
+        pause: { type: 'count', label: t('panels.frame.pause'), most: 60, sentAs: 'frame.pause' },
+        rooms: { type: 'count', label: t('panels.frame.rooms'), most: 20, sentAs: 'frame.rooms' },
+      }}
+      toldBelow={{ former: t('panels.frame.how') }}
+      conflictLabels={{
+        days: { label: t('panels.frame.dates'), format: (all) => all.map((day) => formatMonthDay(day, language)).join('\n') },
+        hours: { label: t('panels.frame.hours'), format: (all) => all.map(({ from, until }) => `${from}–${until}`).join('\n') },
+        former: {
+          label: t('panels.frame.how'),
+          format: (all) =>
+            all
+              .map((each) => `${each.how} · ${t('panels.hours.days', { count: each.days })} · ${t('panels.frame.experts')} ${each.experts}`)
+              .join('\n'),
+        },
+      }}
+      action={solving}
+      submitLabel={t('panels.frame.act')}
+      leaveLabel={t('panels.back')}
+      onSend={() => solve(frame)}
+      onLeave={held.hours ? onDone : undefined}
+    >
       {former.map((each, n) => (
         // oxlint-disable-next-line react/no-array-index-key -- the fields stay while their words change
         <div key={n} className="frame-row">
-          <Field label={t('panels.frame.how')}>
+          <Field label={t('panels.frame.how')} error={formerError(n, 'how')}>
             <Input value={each.how} maxLength={30} onChange={({ target }) => changeFormer(n, { how: target.value })} />
           </Field>
-          <Field label={t('panels.frame.days')}>
+          <Field label={t('panels.frame.days')} error={formerError(n, 'days')}>
             <NumberField min={1} max={90} precision={0} value={each.days} onChange={(value) => changeFormer(n, { days: value ?? 1 })} />
           </Field>
-          <Field label={t('panels.frame.experts')}>
+          <Field label={t('panels.frame.experts')} error={formerError(n, 'experts')}>
             <NumberField
               min={1}
               max={500}
@@ -159,7 +173,7 @@ export function ScheduleConstraintsForm({ params, held, onSend, onDone }: Panels
           <div className="buttons">
             {obstacle.helps.map(({ sentence, frame: helped }) =>
               helped ? (
-                <Button key={sentence.zh} onClick={() => solve(helped)}>
+                <Button key={sentence.zh} onClick={() => void solve(helped).catch(() => {})}>
                   {t(sentence)}
                 </Button>
               ) : (
@@ -169,35 +183,6 @@ export function ScheduleConstraintsForm({ params, held, onSend, onDone }: Panels
           </div>
         </div>
       )}
-      <EditConflict
-        edit={edit}
-        problem={problem}
-        labels={{
-          days: { label: t('panels.frame.dates'), format: (all) => all.map((day) => formatMonthDay(day, language)).join('\n') },
-          hours: { label: t('panels.frame.hours'), format: (all) => all.map(({ from, until }) => `${from}–${until}`).join('\n') },
-          reading: t('panels.frame.reading'),
-          talk: t('panels.frame.talk'),
-          pause: t('panels.frame.pause'),
-          rooms: t('panels.frame.rooms'),
-          former: {
-            label: t('panels.frame.how'),
-            format: (all) =>
-              all
-                .map(
-                  (each) => `${each.how} · ${t('panels.hours.days', { count: each.days })} · ${t('panels.frame.experts')} ${each.experts}`,
-                )
-                .join('\n'),
-          },
-        }}
-      >
-        <FormError problem={problem} />
-      </EditConflict>
-      <div className="buttons">
-        <Button type="primary" htmlType="submit" loading={busy}>
-          {t('panels.frame.act')}
-        </Button>
-        {held.hours && <Button onClick={onDone}>{t('panels.back')}</Button>}
-      </div>
-    </form>
+    </Form>
   )
 }

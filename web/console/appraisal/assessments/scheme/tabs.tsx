@@ -3,8 +3,7 @@
  *
  * The API calls a saved version of a scheme an `edition`. `hasSpoken` is true if the unit replied in the latest consultation.
  */
-import { Button, Checkbox, Input } from 'antd'
-import { useState } from 'react'
+import { Checkbox, Input } from 'antd'
 import { answerSchemeComment, getSchemeEdition } from '#contract/appraisal/schemes'
 import { SchemeCommentItem } from '../../../../shared/appraisal/assessments/assessed/Comments.tsx'
 import { call } from '../../../../shared/client.ts'
@@ -13,11 +12,12 @@ import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useAsyncAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import type { Draft } from '../../../../shared/form/draft.ts'
+import { type Draft, useDraft } from '../../../../shared/form/draft.ts'
 import { Field } from '../../../ui/field/Field.tsx'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import type { SelectedAssessment } from '../WithAssessment.tsx'
 import type { SchemeInput, SchemeDetail } from './edit.ts'
+import { Form } from '../../../ui/field/Form.tsx'
 
 interface Props {
   detail: SchemeDetail
@@ -59,29 +59,19 @@ export function UnitsTab({ detail: { units }, draft, isLocked }: { detail: Schem
 
 function CommentReplyForm({ params, commentId }: Pick<Props, 'params'> & { commentId: string }) {
   const t = useT()
-  const [answer, setAnswer] = useState('')
-  const { run, busy, problem } = useAction(answerSchemeComment)
+  const draft = useDraft(`schemeComment.${commentId}`, { answer: '' })
+  const answering = useAction(answerSchemeComment)
+  const label = t('schemes.comments.how')
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        run({ params, body: { commentId, answer } }).catch(() => {})
-      }}
-    >
-      <div className="scheme-answer">
-        <Input
-          aria-label={t('schemes.comments.how')}
-          placeholder={t('schemes.comments.how')}
-          maxLength={500}
-          value={answer}
-          onChange={({ target }) => setAnswer(target.value)}
-        />
-        <Button htmlType="submit" type="primary" loading={busy} disabled={answer.trim() === ''}>
-          {t('schemes.comments.answer')}
-        </Button>
-      </div>
-      <FormError problem={problem} />
-    </form>
+    <Form
+      layout="inline"
+      draft={draft}
+      fields={{ answer: { type: 'text', label, example: label, longest: 500, wide: true } }}
+      ready={draft.value.answer.trim() !== ''}
+      action={answering}
+      submitLabel={t('schemes.comments.answer')}
+      onSend={({ answer }) => answering.run({ params, body: { commentId, answer } })}
+    />
   )
 }
 

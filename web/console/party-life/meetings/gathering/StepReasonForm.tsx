@@ -1,13 +1,9 @@
-import { Button } from 'antd'
-import type { FormEvent } from 'react'
 import { CorrectionPreview, isPossible } from '../../../../shared/form/CorrectionPreview.tsx'
 import { type ActionWithReason, useActionWithReason } from '../../../../shared/party-life/meetings/useActionWithReason.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { FormError } from '../../../ui/field/FormError.tsx'
-import { Fields } from '../../../ui/form/Fields.tsx'
 import { useToast } from '../../../ui/toast.tsx'
-import { EditConflict } from '../../../../shared/form/EditConflict.tsx'
+import { Form } from '../../../ui/field/Form.tsx'
 
 interface StepReasonFormProps {
   what: ActionWithReason
@@ -19,38 +15,31 @@ interface StepReasonFormProps {
 export function StepReasonForm({ what, gathering, onDone }: StepReasonFormProps) {
   const t = useT()
   const toast = useToast()
-  const { title, consequence, preview, submitLabel, danger, fields, answers, isSame, send, busy, problem } = useActionWithReason(
-    gathering,
-    what,
-  )
-
-  async function submit(event: FormEvent) {
-    event.preventDefault()
-    await send()
-    toast(t(`console.steps.${what}Done`))
-    onDone()
-  }
-
+  const step = useActionWithReason(gathering, what, `gathering.${what}.${gathering.id}`)
+  const { preview, fields, answers } = step
   return (
-    <form onSubmit={(event) => void submit(event).catch(() => {})} aria-label={title}>
-      <p>{consequence}</p>
-      <CorrectionPreview preview={preview} />
-      <Fields {...answers} fields={fields} error={(name) => problem?.of(`body.${name}`)} />
-      <EditConflict edit={answers} labels={fields} problem={problem}>
-        <FormError problem={problem} except={['body.']} />
-      </EditConflict>
-      <div className="buttons">
-        <Button
-          htmlType="submit"
-          type="primary"
-          danger={danger}
-          loading={busy}
-          disabled={answers.value.reason.trim() === '' || isSame || !isPossible(preview)}
-        >
-          {submitLabel}
-        </Button>
-        <Button onClick={onDone}>{t('console.back')}</Button>
-      </div>
-    </form>
+    <Form
+      layout="compact"
+      label={step.title}
+      draft={answers}
+      intro={
+        <>
+          <p>{step.consequence}</p>
+          <CorrectionPreview preview={preview} />
+        </>
+      }
+      fields={{ ...fields, reason: { ...fields.reason, wide: true } }}
+      ready={answers.value.reason.trim() !== '' && !step.isSame && isPossible(preview)}
+      action={step}
+      submitLabel={step.submitLabel}
+      leaveLabel={t('console.back')}
+      danger={step.danger}
+      onSend={step.send}
+      onDone={() => {
+        toast(t(`console.steps.${what}Done`))
+        onDone()
+      }}
+      onLeave={onDone}
+    />
   )
 }
