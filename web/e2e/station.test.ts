@@ -79,7 +79,6 @@ test('one birth application passes two departments, yields a verifiable certific
   expect(readPdf(empty.rawPayload).text).toContain('孩子叫什么名字')
   await phone.getByRole('link', { name: '开始办理' }).click()
   const next = () => press(phone, '下一步')
-  await next()
   await phone.getByLabel('姓名').fill(mother.name)
   await phone.getByLabel('身份证号').fill(mother.number)
   await next()
@@ -105,7 +104,6 @@ test('one birth application passes two departments, yields a verifiable certific
 
   const birth = phone.url()
   await phone.getByRole('link', { name: '我要投诉' }).click()
-  await next()
   await phone.getByRole('radio', { name: '额外索要材料或证明' }).check()
   await next()
   await phone.getByLabel('投诉内容').fill('窗口打电话让我再开一张村里的证明')

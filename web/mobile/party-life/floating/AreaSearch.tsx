@@ -35,6 +35,13 @@ interface AreaSearchProps {
   onSought?: ((searchText: string) => void) | undefined
 }
 
+/** Returns the area's name, which is empty until it has loaded. A prefilled or restored form has only the area's code. */
+export function useAreaName(place: SelectedArea | undefined): string | undefined {
+  const isUnnamed = place?.name === ''
+  const { data } = useOperation(getArea, { params: { code: padAreaCode(place?.code ?? '') } }, { enabled: isUnnamed })
+  return isUnnamed && data !== undefined ? formatAreaPath(data.name, data.trail) : place?.name
+}
+
 export function AreaSearch({ label, hint, exact = false, wholeProvince = false, error, place, onChange, onSought }: AreaSearchProps) {
   const t = useT()
   const [q, setQ] = useState('')
@@ -48,16 +55,8 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
     { query: { q: searchText, within: served?.code, limit: maxResults } },
     { enabled: searchText !== '', keep: true },
   )
-  // A form restored from a rejected command has only the area code, so look up the name.
-  const unnamed = place?.name === ''
-  const areaRequest = useOperation(getArea, { params: { code: padAreaCode(place?.code ?? '') } }, { enabled: unnamed })
+  const chosen = useAreaName(place)
   const isOffline = request.error?.code === 'OFFLINE' && request.data === undefined
-  const chosen =
-    place === undefined
-      ? undefined
-      : unnamed
-        ? ((areaRequest.data && formatAreaPath(areaRequest.data.name, areaRequest.data.trail)) ?? '')
-        : place.name
   return (
     <>
       <SearchSelect

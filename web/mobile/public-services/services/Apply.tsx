@@ -105,6 +105,20 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
   const hasPlace = guide.of === 'place' && (isApplied || post?.organisationKind !== 'SERVICE_CENTRE')
   const name = draftName([guide.code, organisationId, about?.id].filter(Boolean).join('.'))
   const { area, situations, number } = parsePrefillParams(new URLSearchParams(search), guide.forms[guide.opens]?.['situations']?.options)
+  const { area: home, self } = isApplied && hasPlace ? applied : { area: undefined, self: undefined }
+  const [personField] = Object.entries(guide.forms[guide.opens] ?? {}).find(([, { type }]) => type === 'person') ?? []
+  const defaults = {
+    place: home === undefined ? undefined : { code: home, name: '' },
+    answers: {
+      ...(personField && self && { [personField]: self }),
+      ...(guide.code === 'wish' && organisationId === undefined && { contact: me.name }),
+    },
+  }
+  const chosenInGuide = {
+    ...(situations && { situations }),
+    ...(['visit', 'branch-visit'].includes(guide.code) && parseVisitSlot(new URLSearchParams(search))),
+  }
+  const prefilled = [...((area ?? home) === undefined ? [] : ['place']), ...Object.keys({ ...defaults.answers, ...chosenInGuide })]
   const [draft, setDraft] = useState<Draft>(() => {
     const rejectedBody = told.find(({ act, receipt }) => receipt.outcome === 'REFUSED' && act.operation === openMyCase.id)?.act.body as
       | BodyIn<typeof openMyCase>
@@ -116,15 +130,6 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
             answers: rejectedBody.answers,
           }
         : undefined
-    const { area: home, self } = isApplied && hasPlace ? applied : { area: undefined, self: undefined }
-    const [personField] = Object.entries(guide.forms[guide.opens] ?? {}).find(([, { type }]) => type === 'person') ?? []
-    const defaults = {
-      place: home === undefined ? undefined : { code: home, name: '' },
-      answers: {
-        ...(personField && self && { [personField]: self }),
-        ...(guide.code === 'wish' && organisationId === undefined && { contact: me.name }),
-      },
-    }
     const fresh = { ...defaults, ...restored, caseId: newId() }
     const storedDraft = loadDraft(me.accountId, name) as Draft | null
     if (storedDraft !== null && new URLSearchParams(search).has('q')) return storedDraft
@@ -133,11 +138,7 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
     return {
       caseId,
       place: area === undefined ? place : { code: area, name: '' },
-      answers: {
-        ...answers,
-        ...(situations && { situations }),
-        ...(['visit', 'branch-visit'].includes(guide.code) && parseVisitSlot(new URLSearchParams(search))),
-      },
+      answers: { ...answers, ...chosenInGuide },
     }
   })
   const known = from?.known ?? (number === undefined ? prefillFromPublished(about, guide.code) : { number })
@@ -155,7 +156,7 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
       guide={withoutQuestion(organisationId === undefined ? guideForOwnCase(guide) : guide, Object.keys(known)[0] ?? '')}
       form={guide.opens}
       lead={(from ?? about)?.name}
-      answered={situations && 'situations'}
+      prefilled={prefilled}
       back={
         from?.href ??
         (about !== undefined

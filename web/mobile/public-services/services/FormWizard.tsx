@@ -1,13 +1,17 @@
-/** Form wizard with one field per page and a final review page. A form with at most one required field uses a single page. */
+/**
+ * Form wizard with one field per page and a final review page. It skips pages that are prefilled. A form with at most one required field
+ * uses a single page.
+ */
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { validateAnswer, type Answers, getVisibleFields as askedIn, pickVisibleAnswers, isEmpty, isDerivedField } from '#procedures'
 import { formatCaseAnswer, formOf, type Guide } from '../../../shared/core/cases/caseAnswers.ts'
 import type { Problem } from '../../../shared/client.ts'
 import { revealPendingUpload } from '../../../shared/form/pendingUpload.ts'
+import type { RenderedField } from '../../../shared/form/procedureField.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useLargeText } from '../../../shared/appearance.ts'
-import { AreaSearch, type SelectedArea } from '../../party-life/floating/AreaSearch.tsx'
+import { AreaSearch, type SelectedArea, useAreaName } from '../../party-life/floating/AreaSearch.tsx'
 import '../../party-life/floating/floating.css'
 import { Facts } from '../../ui/Facts.tsx'
 import { today } from '../../ui/days.ts'
@@ -30,8 +34,8 @@ interface FormWizardProps {
   onSend: (answers: Answers) => Promise<void>
   /** Starts on the review page, for prefilled forms. */
   begin?: 'check' | undefined
-  /** A field that the user has already filled in. It is skipped, but can be changed from the review page. */
-  answered?: string | undefined
+  /** The fields, and `place`, that the form has filled in. Their pages are skipped if valid, and the review page links to them. */
+  prefilled?: readonly string[]
   /** The subject, shown on the first page and the review page. */
   lead?: string | undefined
   /** Wraps the error message, to show an edit conflict in its place. */
@@ -42,6 +46,19 @@ interface FormWizardProps {
 
 /** Returns true for a township or village code (GB/T 10114). A county is too broad to identify a counter. */
 const isTownshipOrVillage = (place: SelectedArea | undefined): boolean => place !== undefined && place.code.slice(6, 9) !== '000'
+
+const isPlainText = ({ type, long, designed }: RenderedField): boolean => type === 'text' && !long && !designed
+
+/** Maps each field to its page, which is named after its first field. Adjacent texts that are asked for the same reason share a page. */
+function assignPages(questions: readonly (readonly [string, RenderedField])[]): Map<string, string> {
+  const pageOfField = new Map<string, string>()
+  for (const [index, [key, field]] of questions.entries()) {
+    const [previousKey = '', previous] = questions[index - 1] ?? []
+    const sharesPage = previous?.why !== undefined && previous.why.zh === field.why?.zh && [previous, field].every(isPlainText)
+    pageOfField.set(key, sharesPage ? (pageOfField.get(previousKey) ?? key) : key)
+  }
+  return pageOfField
+}
 
 export function FormWizard({
   guide,
@@ -55,7 +72,7 @@ export function FormWizard({
   problem,
   onSend,
   begin,
-  answered,
+  prefilled = [],
   lead,
   renderError = (message) => message,
   children,
@@ -70,21 +87,32 @@ export function FormWizard({
   // With one required field, show it together with the optional fields and skip the review page.
   const needed = Object.values(form).filter((field) => field.optional !== true && !isDerivedField(field))
   const isShort = place === undefined && questions.length > 0 && needed.length < 2
-  const pages = isShort ? [''] : [...(place === undefined ? [] : ['place']), ...questions.map(([key]) => key), 'check']
-  const faults = questions.map(([key, field]) => [key, validateAnswer(key, field, answers, { today: today() })] as const)
-  const firstInvalid =
-    place !== undefined && !isTownshipOrVillage(place.chosen) ? 'place' : (faults.find(([, fault]) => fault !== undefined)?.[0] ?? 'check')
+  const pageOfField = assignPages(questions)
+  const pageOf = (key: string): string => pageOfField.get(key) ?? key
+  const keys = [...(place === undefined ? [] : ['place']), ...pageOfField.keys(), 'check']
+  const pages = isShort ? [''] : [...new Set(keys.map(pageOf))]
+  const faults = new Map(questions.map(([key, field]) => [key, validateAnswer(key, field, answers, { today: today() })]))
+  const isValid = (key: string): boolean =>
+    key === 'place' && place !== undefined ? isTownshipOrVillage(place.chosen) : faults.get(key) === undefined
+  const firstInvalid = keys.find((key) => !isValid(key)) ?? 'check'
+  // Decided once, so that a page does not vanish while the user corrects it.
+  const [skippedKeys] = useState(() => prefilled.filter(isValid))
+  const isSkipped = (one: string): boolean => !isShort && keys.every((key) => pageOf(key) !== one || skippedKeys.includes(key))
+  const startIndex = pages.findIndex((one) => !isSkipped(one))
+  const requested = pages.indexOf(pageOf(new URLSearchParams(search).get('q') ?? begin ?? ''))
+  const wanted = requested === -1 ? startIndex : requested
   // Never go past the first invalid field, even if the URL asks for a later page.
-  const wanted = pages.indexOf(new URLSearchParams(search).get('q') ?? begin ?? '')
-  const pageIndex = isShort ? 0 : Math.min(Math.max(0, wanted), pages.indexOf(firstInvalid))
+  const pageIndex = isShort ? 0 : Math.min(wanted, pages.indexOf(pageOf(firstInvalid)))
   const page = pages[pageIndex]
-  const steps = pages.filter((one) => one !== answered || one === page)
+  const isStart = pageIndex <= startIndex
+  const steps = pages.filter((one) => !isSkipped(one) || one === page)
   const step = steps.indexOf(page ?? '') + 1
   const [tried, setTried] = useState('')
   const [editedProblem, setEditedProblem] = useState<Problem | null>(null)
   const sent = useRef(false)
   const top = useRef<HTMLParagraphElement>(null)
-  const pageFields = isShort ? questions : questions.filter(([key]) => key === page)
+  const pageFields = isShort ? questions : questions.filter(([key]) => pageOf(key) === page)
+  const placeName = useAreaName(place?.chosen)
   /** @param again true when editing from the review page, so that "next" returns there */
   const goToPage = (next: string | undefined, again = false, replace = false) => {
     const searchParams = new URLSearchParams(search)
@@ -108,18 +136,18 @@ export function FormWizard({
   useEffect(() => {
     const [, part, key] = problem?.fields[0]?.path.split('.') ?? []
     const errorPage = part === 'areaCode' ? 'place' : key
-    if (errorPage !== undefined && pages.includes(errorPage)) goToPage(errorPage)
+    if (errorPage !== undefined && pages.includes(pageOf(errorPage))) goToPage(errorPage)
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- once for each refusal
   }, [problem])
 
   const goNext = () => {
     if (revealPendingUpload(document.body)) return
-    if (isShort ? firstInvalid !== 'check' : page === firstInvalid) return setTried(firstInvalid)
+    if (isShort ? firstInvalid !== 'check' : page === pageOf(firstInvalid)) return setTried(firstInvalid)
     if (isShort) return void send()
     const again = new URLSearchParams(search).has('again')
     // A changed value can make another field required. Show that field's error.
     if (again && firstInvalid !== 'check') setTried(firstInvalid)
-    goToPage(again ? firstInvalid : pages.slice(pageIndex + 1).find((next) => next !== answered), again && firstInvalid !== 'check')
+    goToPage(again ? firstInvalid : pages.slice(pageIndex + 1).find((next) => !isSkipped(next)), again && firstInvalid !== 'check')
   }
   const send = async () => {
     // Ignore a double tap.
@@ -128,7 +156,43 @@ export function FormWizard({
     await onSend(pickVisibleAnswers(form, answers))
     sent.current = false
   }
-  const aloud = pageFields.flatMap(([, { words, why }]) => [localize(words), why === undefined ? '' : localize(why)]).join('\n')
+  const spoken = pageFields.flatMap(([, { words, why }]) => [localize(words), why === undefined ? '' : localize(why)])
+  const aloud = [...new Set(spoken)].join('\n')
+  const groupReason = !isShort && pageFields.length > 1 ? pageFields[0]?.[1].why : undefined
+  const inputs = pageFields.map(([key, field]) => {
+    const fault = tried === key ? faults.get(key) : undefined
+    return (
+      <ProcedureField
+        key={key}
+        code={guide.code}
+        name={key}
+        field={field}
+        area={place?.chosen?.code}
+        value={answers[key]}
+        error={fault && localize(fault)}
+        isGrouped={groupReason !== undefined}
+        onChange={(value) => {
+          beforeEdit()
+          onChange({ ...answers, [key]: value })
+        }}
+        onEnter={goNext}
+      />
+    )
+  })
+  /** Lists answers, each with a button that opens its page. */
+  function renderAnswers(shownKeys: readonly string[]): ReactNode {
+    const rows = shownKeys.flatMap((key) => {
+      const field = form[key]
+      const edit = () => goToPage(key, page === 'check')
+      // Offline, only the code of a prefilled area may be known.
+      if (key === 'place' && place !== undefined)
+        return [[t(guide.own === null ? 'mobile.services.where' : 'mobile.services.home'), placeName || place.chosen?.code, edit] as const]
+      if (field === undefined) return []
+      const answer = isEmpty(answers[key]) ? '—' : formatCaseAnswer(field, answers[key], localize)
+      return [[localize(field.short ?? field.words), answer, edit] as const]
+    })
+    return <Facts rows={rows} />
+  }
   return (
     <Page
       title={localize(guide.words)}
@@ -143,9 +207,9 @@ export function FormWizard({
         {pages.length > 1 && t('mobile.services.at', { at: step, total: steps.length })}
         {pages.length > 1 && <progress className="form-progress" value={step} max={steps.length} aria-hidden="true" />}
       </p>
-      {lead !== undefined && (pageIndex === 0 || page === 'check') && <p className="lead">{lead}</p>}
-      {(pageIndex === 0 || page === begin) && <PurposeNotice procedure={guide.code} fields={Object.values(form)} />}
-      {(pageIndex === 0 || page === begin) && children}
+      {lead !== undefined && (isStart || page === 'check') && <p className="lead">{lead}</p>}
+      {(isStart || page === begin) && <PurposeNotice procedure={guide.code} fields={Object.values(form)} />}
+      {(isStart || page === begin) && children}
       {renderError(<ErrorMessage problem={problem === editedProblem ? null : problem} />)}
       {page === 'place' && place !== undefined && (
         <section className="card">
@@ -166,51 +230,24 @@ export function FormWizard({
           )}
         </section>
       )}
-      {pageFields.map(([key, field]) => {
-        const fault = tried === key ? faults.find(([one]) => one === key)?.[1] : undefined
-        return (
-          <ProcedureField
-            key={key}
-            code={guide.code}
-            name={key}
-            field={field}
-            area={place?.chosen?.code}
-            value={answers[key]}
-            error={fault && localize(fault)}
-            onChange={(value) => {
-              beforeEdit()
-              onChange({ ...answers, [key]: value })
-            }}
-            onEnter={goNext}
-          />
-        )
-      })}
+      {groupReason === undefined ? (
+        inputs
+      ) : (
+        <section className="card question">
+          {inputs}
+          <p className="note">{t('mobile.services.why', { why: localize(groupReason) })}</p>
+        </section>
+      )}
       {isLargeText && aloud !== '' && <ReadAloud text={aloud} />}
       {page === 'check' && questions.length > 0 && (
         <section className="card" aria-labelledby="check">
           <h2 id="check">{t('mobile.services.check')}</h2>
-          <Facts
-            rows={[
-              ...(place?.chosen === undefined || place.chosen.name === ''
-                ? []
-                : ([
-                    [
-                      t(guide.own === null ? 'mobile.services.where' : 'mobile.services.home'),
-                      place.chosen.name,
-                      () => goToPage('place', true),
-                    ],
-                  ] as const)),
-              ...questions.map(
-                ([key, field]) =>
-                  [
-                    localize(field.short ?? field.words),
-                    isEmpty(answers[key]) ? '—' : formatCaseAnswer(field, answers[key], localize),
-                    () => goToPage(key, true),
-                  ] as const,
-              ),
-            ]}
-          />
+          {renderAnswers(keys)}
         </section>
+      )}
+      {/* An applicant who acts for another person must notice at once that the form has assumed their own name and home. */}
+      {page !== 'check' && pageIndex === startIndex && startIndex > 0 && (
+        <section className="card">{renderAnswers(keys.slice(0, keys.indexOf(page ?? '')))}</section>
       )}
     </Page>
   )

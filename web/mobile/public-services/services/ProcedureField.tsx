@@ -1,6 +1,6 @@
 import { lazy, type ReactElement, type ReactNode, Suspense } from 'react'
 import { getMyLife } from '#contract/party-life/anniversaries'
-import type { Attached, Chosen, Member } from '#procedures'
+import { type Attached, type Chosen, getMaxTextLength, type Member } from '#procedures'
 import type { ValueProps } from '../../../shared/form/fields.ts'
 import { type ProcedureFieldProps, toFieldDefinition } from '../../../shared/form/procedureField.ts'
 import { ClearChoiceButton } from '../../../shared/form/ClearChoiceButton.tsx'
@@ -24,10 +24,12 @@ interface Props extends ProcedureFieldProps {
   onEnter?: () => void
   /** Whether a `person` field offers to fill in the user's own name. */
   offerSelf?: boolean
+  /** Renders a text field on one line, without its card and reason, for a caller that groups several fields. */
+  isGrouped?: boolean
 }
 
 /** Renders a procedure's field as a card, and supplies the controls that only cases use: people, entries, attachments and maps. */
-export function ProcedureField({ code, name, field, area, onEnter, offerSelf = true, ...state }: Props): ReactElement {
+export function ProcedureField({ code, name, field, area, onEnter, offerSelf = true, isGrouped = false, ...state }: Props): ReactElement {
   const t = useT()
   const { type } = field
   const { value, error, onChange } = state
@@ -69,6 +71,8 @@ export function ProcedureField({ code, name, field, area, onEnter, offerSelf = t
     )
   const marksOptional = field.optional === true && !field.designed && definition.type !== 'radios'
   const label = marksOptional ? t('mobile.services.optional', { label: definition.label }) : definition.label
+  if (isGrouped)
+    return <FormField {...state} definition={{ type: 'text', label, hint: definition.hint, longest: getMaxTextLength(field) }} />
   return card(<FormField {...state} definition={{ ...definition, label }} renderControl={renderControl} onEnter={onEnter} />, why)
 }
 
