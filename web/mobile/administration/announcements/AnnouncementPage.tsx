@@ -14,12 +14,12 @@ import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
 import { useAction, useAsyncAction, useOperation } from '../../../shared/query.ts'
-import { useFormValues } from '../../../shared/questions.ts'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 /** Returns whether this phone holds a signature that it has not sent yet. */
 export const useIsSignatureQueued = (announcementId: string, organisationId: string): boolean =>
@@ -93,7 +93,7 @@ interface ForwardSheetProps {
 
 function ForwardSheet({ announcementId, forwardId, withdraws, post, onClose }: ForwardSheetProps): ReactElement {
   const t = useT()
-  const answers = useFormValues({ note: '', reason: '' })
+  const answers = useDraft(`announcement.forward.${announcementId}.${post}`, { note: '', reason: '' })
   const { run, busy, problem } = useAsyncAction(({ note, reason }: typeof answers.value): Promise<unknown> =>
     withdraws
       ? call(withdrawAnnouncement, { params: { announcementId: forwardId }, body: { reason } }, undefined, { post })

@@ -14,7 +14,6 @@ import { QuestionView } from '../../../shared/administration/knowledge/QuestionV
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
-import { useFormValues } from '../../../shared/questions.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { AreaSearch } from '../../party-life/floating/AreaSearch.tsx'
@@ -22,10 +21,11 @@ import { loadLastArea } from '../../public-services/reports/lastArea.ts'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { LoadMore } from '../../ui/LoadMore.tsx'
 import { permitted } from '../../ui/feature.ts'
-import { Fields } from '../../ui/form/Fields.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
+import { Form } from '../../ui/form/Form.tsx'
 
 /** `?q=` fills in the question. */
 export function AskPage(): ReactElement {
@@ -33,26 +33,31 @@ export function AskPage(): ReactElement {
   const session = useSession()
   const [searchParams, setSearchParams] = useSearchParams()
   const [area, setArea] = useState(loadLastArea)
-  const form = useFormValues(() => ({ questionId: newId(), text: searchParams.get('q') ?? '' }))
-  const { questionId, text } = form.value
+  const [questionId, setQuestionId] = useState(newId)
+  const given = searchParams.get('q') ?? ''
+  const form = useDraft(`knowledge.question.${given}`, { text: given })
+  const { text } = form.value
   const { run, busy, problem } = useAction(askSuperior)
   const request = usePagedOperation(listAskedQuestions, { query: {} })
   const isReady = text.trim() !== '' && (session.post !== null || area !== undefined)
   async function send(): Promise<void> {
     await run({ params: { questionId }, body: { text, areaCode: area?.code.padEnd(12, '0') } })
-    form.change({ questionId: newId(), text: '' })
+    form.clear()
+    setQuestionId(newId())
     setSearchParams({}, { replace: true })
   }
   return (
     <Page title={t('knowledge.ask')} back="/">
-      <div className="card">
-        <Fields {...form} fields={questionFields()} error={(name) => problem?.of(`body.${name}`)} />
-        {session.post === null && <AreaSearch exact label={t('knowledge.area')} place={area} onChange={setArea} />}
-        <ErrorMessage problem={problem} except={['body.text']} />
-        <button type="button" className="button wide" disabled={busy || !isReady} onClick={() => void send().catch(() => {})}>
-          {t('knowledge.send')}
-        </button>
-      </div>
+      <Form
+        className="card"
+        fields={questionFields()}
+        answers={form}
+        action={{ busy, problem }}
+        ready={isReady}
+        note={session.post === null && <AreaSearch exact label={t('knowledge.area')} place={area} onChange={setArea} />}
+        submitLabel={t('knowledge.send')}
+        onSend={send}
+      />
       {permitted('keep:register')(session) && (
         <Link className="button outline wide" href="/ask/received">
           {t('knowledge.views.received')}
@@ -113,7 +118,7 @@ function ReplySheet({ question, onEscalated, onClose }: ReplySheetProps): ReactE
   const t = useT()
   const action = useAction(replyToQuestion)
   const escalation = useAction(escalateQuestion)
-  const form = useFormValues(emptyReply(question))
+  const form = useDraft(`knowledge.reply.${question.id}`, emptyReply(question))
   const params = { questionId: question.id }
   const busy = action.busy || escalation.busy
   const escalate = async (): Promise<void> => onEscalated((await escalation.run({ params, body: {} })).officeName)

@@ -4,13 +4,13 @@ import type { ActionFormProps, IncidentUi } from '../../../shared/command/incide
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { keepOrUploadFile } from '../../../shared/offline/keepFile.ts'
-import { useFormValues } from '../../../shared/questions.ts'
 import { processPhoto } from '../../public-services/reports/photo.ts'
 import { FormSheet } from '../../ui/FormSheet.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
-function ActionSheet({ title, fields, initial, action, isReady, onSend, onClose, renderMore }: ActionFormProps): ReactElement {
+function ActionSheet({ name, title, fields, initial, action, isReady, onSend, onClose, renderMore }: ActionFormProps): ReactElement {
   const t = useT()
-  const answers = useFormValues(initial)
+  const answers = useDraft(`incident.${name}`, initial)
   return (
     <FormSheet
       title={title}

@@ -9,12 +9,12 @@ import { formatDate } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { useFormValues } from '../../../shared/questions.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 function ShiftPeople({ shift }: { shift: Shift }): ReactElement {
   const t = useT()
@@ -87,7 +87,7 @@ function OwnShift({ shift }: { shift: Shift }): ReactElement {
   const language = useLanguage()
   const { me } = useSession()
   const action = useAction(openCase)
-  const answers = useFormValues({ wish: '' })
+  const answers = useDraft(`shift.swap.${shift.id}`, { wish: '' })
   const [caseId] = useState(newId)
   const [step, setStep] = useState<'asking' | 'sent'>()
   const summary = (

@@ -12,8 +12,8 @@ import { optionsFrom } from '../../../shared/questions.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { today } from '../../ui/days.ts'
 import { FormField } from '../../ui/form/FormField.tsx'
-import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { ProcedureField } from '../../public-services/services/ProcedureField.tsx'
+import { Form } from '../../ui/form/Form.tsx'
 
 /** A field with more options than this uses a dropdown. */
 const maxInlineOptions = 6
@@ -37,17 +37,27 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
     setDraft(latest.current)
     saveDraft(accountId, draftKey, latest.current)
   }
+  const element = useRef<HTMLFormElement>(null)
+  function send(): void {
+    if (element.current !== null && revealPendingUpload(element.current)) return
+    setSubmitted(true)
+    if (questions.some(({ fault }) => fault !== undefined)) scrollToError()
+    else onSend(pickVisibleAnswers(form, answers), () => saveDraft(accountId, draftKey, null))
+  }
+  const cancelButton = onClose !== undefined && (
+    <button type="button" className="text" onClick={onClose}>
+      {t('formFields.cancel')}
+    </button>
+  )
   return (
-    <form
-      noValidate
+    <Form
+      ref={element}
       aria-label={act}
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (revealPendingUpload(event.currentTarget)) return
-        setSubmitted(true)
-        if (questions.some(({ fault }) => fault !== undefined)) scrollToError()
-        else onSend(pickVisibleAnswers(form, answers), () => saveDraft(accountId, draftKey, null))
-      }}
+      action={{ busy, problem }}
+      errorFields={['body.answers']}
+      submitLabel={act}
+      extra={cancelButton}
+      onSend={send}
     >
       {questions.map(({ key, field, fault }) => {
         const error = submitted && fault !== undefined ? t(fault) : problem?.of(`body.answers.${key}`)
@@ -74,15 +84,6 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
           </section>
         )
       })}
-      <ErrorMessage problem={problem} except={['body.answers']} />
-      <button type="submit" className="button wide" disabled={busy}>
-        {act}
-      </button>
-      {onClose !== undefined && (
-        <button type="button" className="text" onClick={onClose}>
-          {t('formFields.cancel')}
-        </button>
-      )}
-    </form>
+    </Form>
   )
 }

@@ -13,7 +13,8 @@ import { useT } from '../../../shared/core/rooms/translations.ts'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
 import { type GatheringPath, gatheringHref } from '../../party-life/meetings/meeting/gathering.ts'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { Form } from '../../ui/form/Form.tsx'
+import { Field } from '../../ui/Field.tsx'
 
 export function RoomPage({ roomId }: { roomId: string }) {
   const t = useT()
@@ -63,7 +64,7 @@ export function GuestInvitationPage({ invitationId }: { invitationId: string }) 
   const secret = location.hash.replaceAll(/[^\w.-]/g, '') || '-'
   const { data, error, refetch } = useOperation(getInvitation, { params: { invitationId }, secret }, { enabled: seat === undefined })
   const entering = useAction(enterAsGuest)
-  const enter = () => void entering.run({ params: { invitationId, guestId: guestId() }, body: { name }, secret }).then(setSeat, () => {})
+  const enter = () => entering.run({ params: { invitationId, guestId: guestId() }, body: { name }, secret }).then(setSeat)
   return (
     <Page title={t('rooms.title')} back="/">
       {seat !== undefined ? (
@@ -77,25 +78,23 @@ export function GuestInvitationPage({ invitationId }: { invitationId: string }) 
       ) : data === undefined ? (
         <Loading />
       ) : (
-        <form
+        <Form
           className="card"
-          onSubmit={(event) => {
-            event.preventDefault()
-            enter()
-          }}
+          action={entering}
+          ready={name.trim() !== ''}
+          errorFields={['body.name']}
+          submitLabel={t('rooms.guest.enter')}
+          onSend={enter}
         >
           <h2>{t('rooms.guest.invites', { name: data.byName })}</h2>
           <p>{data.title}</p>
-          <label className="field">
-            {t('rooms.guest.name')}
-            <input required maxLength={30} autoComplete="name" value={name} onChange={({ target }) => setName(target.value)} />
-          </label>
+          <Field label={t('rooms.guest.name')} error={entering.problem?.of('body.name')}>
+            {(aria) => (
+              <input {...aria} required maxLength={30} autoComplete="name" value={name} onChange={({ target }) => setName(target.value)} />
+            )}
+          </Field>
           <p className="quiet">{t('rooms.guest.note')}</p>
-          <ErrorMessage problem={entering.problem} />
-          <button type="submit" className="button" disabled={entering.busy}>
-            {t('rooms.guest.enter')}
-          </button>
-        </form>
+        </Form>
       )}
     </Page>
   )

@@ -1,17 +1,16 @@
 /** A unit's reply to a request for figures. It asks only for what the platform cannot compute. */
-import { type FormEvent, type ReactElement, useState } from 'react'
+import { type ReactElement, useState } from 'react'
 import { formatPeriod } from '#contract/data/figures'
 import { getOwnReply, putOwnReply } from '#contract/data/reporting'
 import type { ReturnsOf } from '#contract/operation'
 import { formatDate } from '../../../shared/dates.ts'
-import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { useFormValues } from '../../../shared/questions.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
-import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
+import { Form } from '../../ui/form/Form.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 type Params = Record<'organisationId' | 'requestId', string>
 
@@ -46,7 +45,7 @@ function ReplyForm({
   const t = useT()
   const language = useLanguage()
   const { title, requesterName, period, dueOn, asked, computed, acceptsReplies } = request
-  const form = useFormValues<Record<string, string>>({
+  const form = useDraft<Record<string, string>>(`figureReply.${params.organisationId}.${params.requestId}`, {
     ...Object.fromEntries(asked.map((_, n) => [`figure${n}`, String(values?.[n] ?? '')])),
     version: String(version),
   })
@@ -57,14 +56,13 @@ function ReplyForm({
   const amounts = asked.map((_, n) => parseAmount(form.value[`figure${n}`] ?? ''))
   const isSent = values?.join() === amounts.join()
   // The form stays open after saving, so a correction starts from the new version.
-  if (isSent && readVersion !== version) form.rebase(form.saved, form.saved)
-  function submit(event: FormEvent): void {
-    event.preventDefault()
+  if (isSent && readVersion !== version) form.clear()
+  async function send(): Promise<void> {
     setSubmitted(true)
-    if (amounts.every((each) => each !== undefined)) saving.run({ params, body: { values: amounts, version: readVersion } }).catch(() => {})
+    if (amounts.every((each) => each !== undefined)) await saving.run({ params, body: { values: amounts, version: readVersion } })
   }
   return (
-    <form onSubmit={submit} noValidate>
+    <>
       <section className="card">
         <h2>{title}</h2>
         <p>{t('figureReply.from', { name: requesterName })}</p>
@@ -72,21 +70,23 @@ function ReplyForm({
         <p>{t('figureReply.due', { day: formatDate(dueOn, language) })}</p>
         {computed.length > 0 && <p className="note">{t('figureReply.computed', { names: computed.join('、') })}</p>}
       </section>
-      <section className="card">
+      <Form
+        className="card"
+        answers={form}
+        conflictLabels={fields}
+        action={saving}
+        ready={acceptsReplies}
+        submitLabel={t(values === null ? 'figureReply.submit' : 'figureReply.correct')}
+        onSend={send}
+      >
         <Fields
           {...form}
           fields={fields}
           error={(name) => (wasSubmitted && parseAmount(form.value[name] ?? '') === undefined ? t('figureReply.notANumber') : undefined)}
         />
-        <EditConflict edit={form} labels={fields} problem={saving.problem}>
-          <ErrorMessage problem={saving.problem} />
-        </EditConflict>
         {isSent && <p role="status">{t('figureReply.sent')}</p>}
         {!acceptsReplies && <p className="note">{t('figureReply.closed')}</p>}
-        <button type="submit" className="button" disabled={saving.busy || !acceptsReplies}>
-          {t(values === null ? 'figureReply.submit' : 'figureReply.correct')}
-        </button>
-      </section>
-    </form>
+      </Form>
+    </>
   )
 }

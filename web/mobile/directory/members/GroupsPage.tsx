@@ -1,7 +1,6 @@
 /** Party groups page (党小组): the secretary edits each group's name, members and leader. */
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { type Branch, type Group, useGroupForm, useGroups, useGroupSummary } from '../../../shared/directory/members/groups.ts'
-import { EditConflict } from '../../../shared/form/EditConflict.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
@@ -12,7 +11,7 @@ import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { BottomSheet } from '../../ui/BottomSheet.tsx'
 import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
-import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { Form } from '../../ui/form/Form.tsx'
 import '../../../shared/directory/members/sharedTranslations.ts'
 
 export function GroupsPage() {
@@ -100,11 +99,6 @@ function GroupForm({ organisationId, branch, group, onClose }: GroupFormProps) {
   const { value, change, error, busy, problem } = form
   const [ending, setEnding] = useState(false)
 
-  function submit(event: FormEvent) {
-    event.preventDefault()
-    form.save()
-  }
-
   if (ending)
     return (
       <ConfirmSheet
@@ -121,7 +115,22 @@ function GroupForm({ organisationId, branch, group, onClose }: GroupFormProps) {
     )
   return (
     <BottomSheet title={t(group === undefined ? 'shared.groups.add' : 'shared.groups.change')} onClose={onClose}>
-      <form className="sheet-acts" onSubmit={submit} noValidate>
+      <Form
+        className="sheet-acts"
+        answers={form.conflict.edit}
+        conflictLabels={form.conflict.labels}
+        errorFields={['body.name', 'body.memberIds', 'body.leaderId']}
+        action={form}
+        submitLabel={t('shared.groups.save')}
+        extra={
+          group !== undefined && (
+            <button type="button" className="text" onClick={() => setEnding(true)}>
+              {t('shared.groups.end')}
+            </button>
+          )
+        }
+        onSend={form.save}
+      >
         <Fields value={value} change={change} error={error} fields={form.about} />
         <Chips
           label={t('shared.groups.members')}
@@ -131,18 +140,7 @@ function GroupForm({ organisationId, branch, group, onClose }: GroupFormProps) {
           onChange={form.setMemberIds}
         />
         <Fields value={value} change={change} error={error} fields={form.led} />
-        <EditConflict {...form.conflict}>
-          <ErrorMessage problem={problem} except={['body.name', 'body.memberIds', 'body.leaderId']} />
-        </EditConflict>
-        <button type="submit" className="button wide" disabled={busy}>
-          {t('shared.groups.save')}
-        </button>
-        {group !== undefined && (
-          <button type="button" className="text" onClick={() => setEnding(true)}>
-            {t('shared.groups.end')}
-          </button>
-        )}
-      </form>
+      </Form>
     </BottomSheet>
   )
 }

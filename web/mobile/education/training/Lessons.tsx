@@ -19,6 +19,7 @@ import { useFormValues } from '../../../shared/questions.ts'
 import { useCameraLabels } from '../../portal/sync/carry/useCameraLabels.ts'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 type Params = Record<'classId' | 'lessonId', string>
 
@@ -93,7 +94,7 @@ export function LessonRow({
 
 function LeaveSheet({ params, onClose }: { params: Params; onClose: () => void }): ReactElement {
   const t = useT()
-  const answers = useFormValues({ reason: '' })
+  const answers = useDraft(`lesson.leave.${Object.values(params).join('.')}`, { reason: '' })
   const { run, busy, problem } = useAction(requestLeave)
   return (
     <FormSheet

@@ -14,13 +14,13 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { formatShortDay, thisYear } from '../../ui/days.ts'
-import { Field } from '../../ui/Field.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { YearChoice } from '../../ui/YearChoice.tsx'
 import { type RejectedCommand, useRejectedCommand } from '../../portal/sync/useRejectedCommand.ts'
 import { Credits } from './Credits.tsx'
 import type { Participation } from './model.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 /** Maximum number of years in the selector. Earlier years are reachable by URL. */
 const maxYears = 5
@@ -197,7 +197,8 @@ interface DisputeSheetProps {
 
 function DisputeSheet({ participation: { id, title, hostName }, refused, onClose }: DisputeSheetProps) {
   const t = useT()
-  const [text, setText] = useState(refused?.body.text ?? '')
+  const draft = useDraft(`floating.dispute.${id}`, { text: refused?.body.text ?? '' })
+  const { text } = draft.value
   const disputing = useAction(disputeParticipation)
   const { run, busy } = disputing
   const problem = disputing.problem ?? refused?.problem ?? null
@@ -208,17 +209,13 @@ function DisputeSheet({ participation: { id, title, hostName }, refused, onClose
       ready={text.trim() !== ''}
       busy={busy}
       problem={problem}
-      errorFields={['body.text']}
+      answers={draft}
+      fields={{ text: { type: 'text', label: t('mobile.floating.dispute.text'), longest: 400, lines: 4 } }}
       onSend={() => run({ params: { participationId: id }, body: { text: text.trim() } })}
       onClose={onClose}
     >
       <p className="lead">{title}</p>
       <p className="quiet">{t('mobile.floating.dispute.about', { host: hostName })}</p>
-      <Field label={t('mobile.floating.dispute.text')} error={problem?.of('body.text')}>
-        {(attributes) => (
-          <textarea {...attributes} rows={4} maxLength={400} value={text} onChange={(event) => setText(event.target.value)} />
-        )}
-      </Field>
     </FormSheet>
   )
 }

@@ -2,7 +2,7 @@
  * Floating registration form (外出登记). Before submission it shows whether the rules advise a letter, a transfer or a pass, and cites the
  * article.
  */
-import { useState, type FormEvent } from 'react'
+import { useState } from 'react'
 import type { BodyIn } from '#contract/operation'
 import { floatReasons, registerMyself } from '#contract/party-life/floating'
 import { departureAdvice } from '#rules'
@@ -18,11 +18,11 @@ import { Choice } from '../../ui/Choice.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { PersonSelect } from '../../ui/PersonSelect.tsx'
 import { RuleSheet } from '../../ui/RuleSheet.tsx'
-import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { type RejectedCommand, useRejectedCommand } from '../../portal/sync/useRejectedCommand.ts'
 import { DestinationFields, toDestination, toDestinationValues, type DestinationValues, emptyDestination } from './DestinationFields.tsx'
 import { areaNameOf, type MyFloating, type Registration } from './model.ts'
-import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
+import type { ConflictLabels } from '../../../shared/form/EditConflict.tsx'
+import { Form } from '../../ui/form/Form.tsx'
 
 /** Errors for these paths appear beside their fields. */
 const inlineErrorPaths = ['body.destination', 'body.reason', 'body.outOn', 'body.expectedBackOn', 'body.contactId']
@@ -48,10 +48,15 @@ interface RegistrationValues {
 export function RegistrationForm(props: RegistrationFormProps) {
   const { open } = useSync()
   const rejected = useRejectedCommand(registerMyself, props.before && { registrationId: props.before.id })
-  return open ? <Form {...props} refused={rejected} /> : <Loading />
+  return open ? <LoadedForm {...props} refused={rejected} /> : <Loading />
 }
 
-function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused: RejectedCommand<typeof registerMyself> | undefined }) {
+function LoadedForm({
+  my,
+  before,
+  refused,
+  onDone,
+}: RegistrationFormProps & { refused: RejectedCommand<typeof registerMyself> | undefined }) {
   const t = useT()
   const [id] = useState(() => before?.id ?? refused?.params.registrationId ?? newId())
   const nameOf = (province: string) => t(dynamicKey(`mobile.floating.place.${province}`), { lng: 'zh' })
@@ -76,7 +81,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
   const { run, busy } = registering
   const problem = registering.problem ?? (mergedWith ? null : (refused?.problem ?? null))
   const edit = {
-    value: draft.value,
+    ...draft,
     saved,
     base: [mergedWith, opened].find((values) => values?.version === version),
     rebase(values: RegistrationValues, base: RegistrationValues) {
@@ -100,8 +105,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
   }
   const expectedBackOn = backOn === '' ? null : backOn
 
-  async function submit(event: FormEvent) {
-    event.preventDefault()
+  async function send() {
     const body = {
       reason,
       destination: toDestination(going),
@@ -117,7 +121,21 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
   }
 
   return (
-    <form onSubmit={(event) => void submit(event).catch(() => {})} noValidate aria-label={t('mobile.floating.title')}>
+    <Form
+      aria-label={t('mobile.floating.title')}
+      answers={edit}
+      conflictLabels={labels}
+      errorFields={inlineErrorPaths}
+      action={{ busy, problem }}
+      ready={going.code !== '' && outOn !== ''}
+      submitLabel={t(before === undefined ? 'mobile.floating.form.send' : 'mobile.floating.form.change')}
+      extra={
+        <p className="note">
+          {t(going.code === '' ? 'mobile.floating.form.missing' : 'mobile.floating.form.seenBy', { branch: my.homeName })}
+        </p>
+      }
+      onSend={send}
+    >
       <section className="card">
         <Choice
           label={t('mobile.floating.form.reason')}
@@ -160,16 +178,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
         </Field>
       </section>
       {outOn !== '' && <AdviceCard outOn={outOn} expectedBackOn={expectedBackOn} fixed={going.fixed} />}
-      <EditConflict edit={edit} labels={labels} problem={problem}>
-        <ErrorMessage problem={problem} except={inlineErrorPaths} />
-      </EditConflict>
-      <button type="submit" className="button wide" disabled={busy || going.code === '' || outOn === ''}>
-        {t(before === undefined ? 'mobile.floating.form.send' : 'mobile.floating.form.change')}
-      </button>
-      <p className="note">
-        {t(going.code === '' ? 'mobile.floating.form.missing' : 'mobile.floating.form.seenBy', { branch: my.homeName })}
-      </p>
-    </form>
+    </Form>
   )
 }
 

@@ -13,6 +13,7 @@ import { useRejectedCommand } from '../../portal/sync/useRejectedCommand.ts'
 import { DestinationFields, toDestination, toDestinationValues, type DestinationValues, emptyDestination } from './DestinationFields.tsx'
 import type { Registration } from './model.ts'
 import { useFormValues } from '../../../shared/questions.ts'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 interface StepProps {
   registration: Registration
@@ -35,10 +36,10 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
       ? toDestinationValues(sent, '', (province) => t(dynamicKey(`mobile.floating.place.${province}`), { lng: 'zh' }))
       : emptyDestination,
   )
-  const [editedNote, setEditedNote] = useState(rejected?.body.note)
   // Prefill the report from the ledger, so that the member does not retype recorded facts.
   const { draft } = useOperation(getMyLedger, { params: { year: thisYear() } }, { enabled: action === 'REPORT_BACK' }).data ?? {}
-  const text = editedNote ?? draft ?? ''
+  const answers = useDraft(`floating.${action}.${id}`, { note: rejected?.body.note ?? draft ?? '' })
+  const text = answers.value.note
   const note = text.trim()
   return (
     <FormSheet
@@ -47,7 +48,17 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
       ready={asks.destination === undefined ? text.trim() !== '' : destinationValues.code !== ''}
       busy={busy}
       problem={problem}
-      errorFields={['body.destination', 'body.note']}
+      answers={answers}
+      fields={{
+        note: asks.note !== undefined && {
+          type: 'text',
+          label: t('mobile.floating.report.text', { branch }),
+          hint: t(draft === undefined ? 'mobile.floating.report.own' : 'mobile.floating.report.drafted', { branch }),
+          longest: 1000,
+          lines: 8,
+        },
+      }}
+      errorFields={['body.destination']}
       onSend={() =>
         run({
           params: { registrationId: id, stepId },
@@ -61,19 +72,6 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
           <p>{t(host === '' ? 'mobile.floating.move.before' : 'mobile.floating.move.leaves', { host })}</p>
           <DestinationFields going={destinationValues} problem={problem} onChange={setDestinationValues} />
         </>
-      )}
-      {asks.note !== undefined && (
-        <Field
-          label={t('mobile.floating.report.text', { branch })}
-          hint={t(draft === undefined ? 'mobile.floating.report.own' : 'mobile.floating.report.drafted', {
-            branch,
-          })}
-          error={problem?.of('body.note')}
-        >
-          {(attributes) => (
-            <textarea {...attributes} rows={8} maxLength={1000} value={text} onChange={(event) => setEditedNote(event.target.value)} />
-          )}
-        </Field>
       )}
     </FormSheet>
   )

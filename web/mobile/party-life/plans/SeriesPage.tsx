@@ -1,9 +1,8 @@
 /** Settings for the branch's recurring gatherings and the town's market days. */
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { getPlanBasis, marketWishes, putMarketDays, putSeries } from '#contract/party-life/plans'
 import { formatMarket } from '#rules'
-import { newId } from '../../../shared/device.ts'
 import { dynamicKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { optionsFrom, errorPathsOf, useFormValues } from '../../../shared/questions.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
@@ -17,10 +16,11 @@ import { Chips } from '../../ui/Chips.tsx'
 import { addDays, today } from '../../ui/days.ts'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { SeriesFields } from './SeriesFields.tsx'
 import { SeriesLine } from './SeriesLine.tsx'
-import { type ConflictLabels, EditConflict } from '../../../shared/form/EditConflict.tsx'
+import type { ConflictLabels } from '../../../shared/form/EditConflict.tsx'
+import { Form, FormPage } from '../../ui/form/Form.tsx'
+import { newIdFor, useDraft } from '../../../shared/form/draft.ts'
 import './year.css'
 
 type Series = Basis['series'][number]
@@ -72,22 +72,22 @@ interface SeriesFormProps {
 
 function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
   const t = useT()
-  const [seriesId] = useState(() => series?.id ?? newId())
-  const answers = useFormValues(toSeriesValues(series ?? { title: t('seriesForm.usualTitle') }))
+  const [seriesId] = useState(() => series?.id ?? newIdFor(`series.${basis.organisationId}`))
+  const answers = useDraft(`series.${seriesId}`, toSeriesValues(series ?? { title: t('seriesForm.usualTitle') }))
   const { value: values } = answers
   const { run, busy, problem } = useAction(putSeries)
   const fieldError = (name: string) => problem?.of(`body.${name}`)
+
+  function close(): void {
+    answers.clear()
+    onClose()
+  }
 
   function save(until: string | null) {
     const { kinds, groupId, from = today(), version } = values
     const group = kinds.includes('GROUP_MEETING') ? groupId || null : null
     const body = { ...toRecurringGathering(values), groupId: group, from, until, version }
-    run({ params: { organisationId: basis.organisationId, seriesId }, body }).then(onClose, () => {})
-  }
-
-  function submit(event: FormEvent) {
-    event.preventDefault()
-    save(values.until ?? null)
+    run({ params: { organisationId: basis.organisationId, seriesId }, body }).then(close, () => {})
   }
 
   const fields = seriesQuestions(t, values, basis.groups)
@@ -98,34 +98,29 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
     until: t('mobile.series.end'),
   }
   return (
-    <Page
+    <FormPage
+      id="series"
       title={t(series === undefined ? 'mobile.series.add' : 'mobile.series.edit')}
       back="/year/series"
-      foot={
-        <>
-          <EditConflict edit={answers} labels={labels} problem={problem}>
-            <ErrorMessage problem={problem} except={['body.kinds', 'body.months', ...errorPathsOf(fields)]} />
-          </EditConflict>
-          <div className="acts">
-            <button type="button" className="button outline" onClick={onClose}>
-              {t('mobile.series.back')}
-            </button>
-            <button type="submit" form="series" className="button" disabled={busy}>
-              {t('mobile.series.save')}
-            </button>
-          </div>
-        </>
+      answers={answers}
+      conflictLabels={labels}
+      errorFields={['body.kinds', 'body.months', ...errorPathsOf(fields)]}
+      action={{ busy, problem }}
+      extra={
+        <button type="button" className="button outline" onClick={close}>
+          {t('mobile.series.back')}
+        </button>
       }
+      submitLabel={t('mobile.series.save')}
+      onSend={() => save(values.until ?? null)}
     >
-      <form id="series" onSubmit={submit} noValidate>
-        <SeriesFields answers={answers} groups={basis.groups} error={fieldError} />
-        {series !== undefined && (series.until === null || series.until > maxDay(today(), series.from)) && (
-          <button type="button" className="text more" onClick={() => save(maxDay(addDays(today(), -1), series.from))}>
-            {t('mobile.series.end')}
-          </button>
-        )}
-      </form>
-    </Page>
+      <SeriesFields answers={answers} groups={basis.groups} error={fieldError} />
+      {series !== undefined && (series.until === null || series.until > maxDay(today(), series.from)) && (
+        <button type="button" className="text more" onClick={() => save(maxDay(addDays(today(), -1), series.from))}>
+          {t('mobile.series.end')}
+        </button>
+      )}
+    </FormPage>
   )
 }
 
@@ -198,7 +193,21 @@ function MarketForm({ basis }: { basis: Basis }) {
   }
 
   return (
-    <section className="card">
+    <Form
+      className="card"
+      fields={{
+        days: by === 'EVERY' && { type: 'count', label: t('mobile.market.days'), short: true, sentAs: 'market.days' },
+        from: by === 'EVERY' && { type: 'day', label: t('mobile.market.from'), short: true, sentAs: 'market.from' },
+        wish: by !== 'NONE' && { type: 'one of', label: t('mobile.market.wish'), options: marketWishes, spread: true },
+      }}
+      answers={answers}
+      conflictLabels={labels}
+      action={{ busy, problem }}
+      ready={choices.length === 0 || numbers.length > 0}
+      submitLabel={t('mobile.market.save')}
+      submitClass="outline"
+      onSend={save}
+    >
       <h2>{t('mobile.market.title')}</h2>
       <p className="quiet">{market === null ? t('mobile.market.none') : localize(formatMarket(market))}</p>
       <Fields {...answers} fields={{ by: cycleField }} />
@@ -211,26 +220,6 @@ function MarketForm({ basis }: { basis: Basis }) {
           onChange={(chosen) => change({ numbers: chosen })}
         />
       )}
-      <Fields
-        {...answers}
-        error={(name) => problem?.of(`body.${name}`)}
-        fields={{
-          days: by === 'EVERY' && { type: 'count', label: t('mobile.market.days'), short: true, sentAs: 'market.days' },
-          from: by === 'EVERY' && { type: 'day', label: t('mobile.market.from'), short: true, sentAs: 'market.from' },
-          wish: by !== 'NONE' && { type: 'one of', label: t('mobile.market.wish'), options: marketWishes, spread: true },
-        }}
-      />
-      <EditConflict edit={answers} labels={labels} problem={problem}>
-        <ErrorMessage problem={problem} except={by === 'EVERY' ? ['body.market.days', 'body.market.from'] : []} />
-      </EditConflict>
-      <button
-        type="button"
-        className="button outline"
-        disabled={busy || (choices.length > 0 && numbers.length === 0)}
-        onClick={() => void save().catch(() => {})}
-      >
-        {t('mobile.market.save')}
-      </button>
-    </section>
+    </Form>
   )
 }

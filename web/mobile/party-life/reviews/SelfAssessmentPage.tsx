@@ -1,5 +1,5 @@
 /** Self-assessment form (个人自评). The submitted text is stored encrypted. */
-import { useState, type FormEvent } from 'react'
+import { useState } from 'react'
 import { useLocation } from 'wouter'
 import { getMyLife } from '#contract/party-life/anniversaries'
 import { putMyAssessment } from '#contract/party-life/reviews'
@@ -11,9 +11,8 @@ import { Choice } from '../../ui/Choice.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { useEncryptedValue } from '../../ui/useEncryptedValue.ts'
-import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { type Grade, gradeOptions } from './gradeLabels.ts'
-import { EditConflict } from '../../../shared/form/EditConflict.tsx'
+import { Form } from '../../ui/form/Form.tsx'
 
 interface SelfAssessmentValues {
   text: string
@@ -34,7 +33,7 @@ export function SelfAssessmentPage() {
           ) : draft.value === undefined ? (
             <Loading />
           ) : (
-            <Form
+            <SelfAssessmentForm
               year={review.year}
               saved={{ text: review.assessment, own: review.ownGrade ?? 'NONE', version: review.assessmentVersion }}
               unsent={draft.value?.year === review.year ? draft.value : undefined}
@@ -47,7 +46,7 @@ export function SelfAssessmentPage() {
   )
 }
 
-interface FormProps {
+interface SelfAssessmentFormProps {
   year: string
   saved: SelfAssessmentValues
   /** The draft on this device. One from an earlier release has no version. */
@@ -56,7 +55,7 @@ interface FormProps {
   keep: (values: SelfAssessmentValues | null) => void
 }
 
-function Form({ year, saved, unsent, keep }: FormProps) {
+function SelfAssessmentForm({ year, saved, unsent, keep }: SelfAssessmentFormProps) {
   const t = useT()
   const [, navigate] = useLocation()
   const { run, busy, problem } = useAction(putMyAssessment)
@@ -76,15 +75,25 @@ function Form({ year, saved, unsent, keep }: FormProps) {
     setBase(nextBase)
   }
 
-  async function send(event: FormEvent) {
-    event.preventDefault()
+  async function send() {
     await run({ params: { year }, body: { text, ownGrade: own === 'NONE' ? null : own, version } })
     keep(null)
     navigate('/reviews', { replace: true })
   }
 
   return (
-    <form onSubmit={(event) => void send(event).catch(() => {})} noValidate>
+    <Form
+      answers={{ value: { text, own, version }, change: write, base, saved, rebase }}
+      conflictLabels={{
+        text: t('mobile.reviews.assess.text'),
+        own: { label: t('mobile.reviews.assess.grade'), format: (grade) => options.find(({ value }) => value === grade)?.name ?? '' },
+      }}
+      errorFields={['body.text']}
+      action={{ busy, problem }}
+      ready={text.trim() !== '' || saved.text !== '' || saved.own !== 'NONE'}
+      submitLabel={t('mobile.reviews.assess.send')}
+      onSend={send}
+    >
       <section className="card">
         <Field label={t('mobile.reviews.assess.text')} hint={t('mobile.reviews.assess.hint')} error={problem?.of('body.text')}>
           {(attributes) => (
@@ -94,19 +103,6 @@ function Form({ year, saved, unsent, keep }: FormProps) {
         <Choice label={t('mobile.reviews.assess.grade')} value={own} options={options} onChange={(grade) => write({ own: grade })} />
       </section>
       <p className="note">{t('mobile.reviews.assess.sealed')}</p>
-      <EditConflict
-        edit={{ value: { text, own, version }, base, saved, rebase }}
-        labels={{
-          text: t('mobile.reviews.assess.text'),
-          own: { label: t('mobile.reviews.assess.grade'), format: (grade) => options.find(({ value }) => value === grade)?.name ?? '' },
-        }}
-        problem={problem}
-      >
-        <ErrorMessage problem={problem} except={['body.text']} />
-      </EditConflict>
-      <button type="submit" className="button wide" disabled={busy || (text.trim() === '' && saved.text === '' && saved.own === 'NONE')}>
-        {t('mobile.reviews.assess.send')}
-      </button>
-    </form>
+    </Form>
   )
 }

@@ -7,65 +7,53 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { postHasPermission } from '../meetings/meeting/gathering.ts'
-import { Fields } from '../../ui/form/Fields.tsx'
-import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { Form } from '../../ui/form/Form.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 export function AskQuestionForm({ packId }: { packId: string | null }) {
   const t = useT()
   const { post } = useSession()
   const asking = useAction(askQuestion)
   const [questionId, setQuestionId] = useState(newId)
-  const [text, setText] = useState('')
+  const draft = useDraft(`study.question.${packId ?? ''}`, { text: '' })
+  const { text } = draft.value
   const [sent, setSent] = useState(false)
   if (post === null || !postHasPermission(post, 'attend:gathering')) return null
 
   async function send(organisationId: string) {
-    try {
-      await asking.run({ params: { organisationId, questionId }, body: { packId, text } })
-    } catch {
-      return // The error is shown above the button.
-    }
-    setText('')
+    await asking.run({ params: { organisationId, questionId }, body: { packId, text } })
+    draft.clear()
     setQuestionId(newId())
     setSent(true)
   }
 
   return (
-    <form
+    <Form
       className="card"
-      onSubmit={(event) => {
-        event.preventDefault()
-        void send(post.organisationId)
+      fields={{
+        text: {
+          type: 'text',
+          label: t('mobile.study.ask'),
+          hint: t('mobile.study.askHint', { branch: post.organisationName }),
+          longest: 500,
+          lines: 2,
+        },
       }}
-    >
-      <Fields
-        value={{ text }}
-        change={({ text: typed = '' }) => {
-          setText(typed)
-          setSent(false)
-        }}
-        error={(name) => asking.problem?.of(`body.${name}`)}
-        fields={{
-          text: {
-            type: 'text',
-            label: t('mobile.study.ask'),
-            hint: t('mobile.study.askHint', { branch: post.organisationName }),
-            longest: 500,
-            lines: 2,
-          },
-        }}
-      />
-      <ErrorMessage problem={asking.problem} except={['body.text']} />
-      <p className="saved" role="status">
-        {sent && (
-          <>
-            {t('mobile.study.asked')} <Link href="/study/questions">{t('mobile.study.questions')}</Link>
-          </>
-        )}
-      </p>
-      <button type="submit" className="button outline wide" disabled={asking.busy || text.trim() === ''}>
-        {t('mobile.study.send')}
-      </button>
-    </form>
+      answers={draft}
+      action={asking}
+      ready={text.trim() !== ''}
+      note={
+        <p className="saved" role="status">
+          {sent && !draft.changed && (
+            <>
+              {t('mobile.study.asked')} <Link href="/study/questions">{t('mobile.study.questions')}</Link>
+            </>
+          )}
+        </p>
+      }
+      submitLabel={t('mobile.study.send')}
+      submitClass="outline wide"
+      onSend={() => send(post.organisationId)}
+    />
   )
 }

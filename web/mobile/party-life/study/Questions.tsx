@@ -3,17 +3,15 @@ import type { z } from 'zod'
 import { answerQuestion, listMyQuestions, listQuestions, type Question as QuestionShape } from '#contract/party-life/study'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useFormValues } from '../../../shared/questions.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { postHasPermission } from '../meetings/meeting/gathering.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { AskQuestionForm } from './AskQuestionForm.tsx'
-import { EditConflict } from '../../../shared/form/EditConflict.tsx'
+import { Form } from '../../ui/form/Form.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 import './study.css'
 
 type Question = z.output<typeof QuestionShape>
@@ -70,29 +68,23 @@ function AnswerForm({ question, organisationId }: { question: Question; organisa
   const t = useT()
   const answering = useAction(answerQuestion)
   const { id: questionId, answer, answeredAt, version } = question
-  const answers = useFormValues({ text: answer, version })
+  const answers = useDraft(`study.answer.${questionId}`, { text: answer, version })
   const { text } = answers.value
   // If a colleague answers first, the form stays as long as it holds an unsent text.
-  if (answeredAt !== null && (text === answers.base?.text || text.trim() === answer)) return null
+  if (answeredAt !== null && (!answers.changed || text === answers.base?.text || text.trim() === answer)) return null
+  async function send(): Promise<void> {
+    await answering.run({ params: { organisationId, questionId }, body: answers.value })
+    answers.clear()
+  }
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        // The error is shown beside the button.
-        answering.run({ params: { organisationId, questionId }, body: answers.value }).catch(() => {})
-      }}
-    >
-      <Fields
-        {...answers}
-        error={(name) => answering.problem?.of(`body.${name}`)}
-        fields={{ text: { type: 'text', label: t('mobile.study.answer'), longest: 2000, lines: 2 } }}
-      />
-      <EditConflict edit={answers} labels={{ text: t('mobile.study.answer') }} problem={answering.problem}>
-        <ErrorMessage problem={answering.problem} except={['body.text']} />
-      </EditConflict>
-      <button type="submit" className="button small" disabled={answering.busy || text.trim() === ''}>
-        {t('mobile.study.sendAnswer')}
-      </button>
-    </form>
+    <Form
+      fields={{ text: { type: 'text', label: t('mobile.study.answer'), longest: 2000, lines: 2 } }}
+      answers={answers}
+      action={answering}
+      ready={text.trim() !== ''}
+      submitLabel={t('mobile.study.sendAnswer')}
+      submitClass="small"
+      onSend={send}
+    />
   )
 }

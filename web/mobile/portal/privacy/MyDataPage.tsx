@@ -16,7 +16,6 @@ import { useFileDownload } from '../../../shared/download.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { OutcomeView, useRequestFacts } from '../../../shared/portal/privacy/RequestView.tsx'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
-import { useFormValues } from '../../../shared/questions.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { Facts } from '../../ui/Facts.tsx'
@@ -26,6 +25,7 @@ import { LinkList } from '../../ui/LinkList.tsx'
 import { LoadMore } from '../../ui/LoadMore.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { useDraft } from '../../../shared/form/draft.ts'
 
 export function MyDataPage(): ReactElement {
   const t = useT()
@@ -96,7 +96,7 @@ function RequestCard({ request }: { request: PrivacyRequest }): ReactElement {
 function RequestSheet({ kind, onClose }: { kind: PrivacyRequest['kind']; onClose: () => void }): ReactElement {
   const t = useT()
   const [requestId] = useState(newId)
-  const form = useFormValues<{ category: ErasableCategory | ''; details: string }>({ category: '', details: '' })
+  const form = useDraft<{ category: ErasableCategory | ''; details: string }>(`privacy.${kind}`, { category: '', details: '' })
   const { category, details } = form.value
   const { run, busy, problem } = useAction(putPrivacyRequest)
   const erases = kind === 'ERASE' || kind === 'CLOSE_ACCOUNT'

@@ -1,4 +1,5 @@
 /** Gives a form the values and error of its rejected offline command. */
+import { useMemo } from 'react'
 import type { BodyIn, Operation, ParamsOf } from '#contract/operation'
 import { Problem } from '../../../shared/client.ts'
 import { useLanguage } from '../../../shared/i18n.ts'
@@ -31,15 +32,18 @@ export function useRejectedCommand<O extends Operation>(operation: O, where: Par
       act.operation === operation.id &&
       Object.entries(where).every(([name, value]) => act.params[name] === value),
   )
+  const { code, status, title, fields } = found?.receipt.problem ?? { code: '', status: 0, title: { zh: '', en: '' }, fields: [] }
+  // A form moves the focus for each new problem, so one rejection must remain one object while the user types.
+  // oxlint-disable-next-line react/exhaustive-deps -- the command's ID stands for its receipt
+  const problem = useMemo(() => new Problem(code, status, title[language], fields), [found?.act.id, language])
   if (found === undefined) return undefined
-  const { act, receipt } = found
-  const { code, status, title, fields } = receipt.problem ?? { code: '', status: 0, title: { zh: '', en: '' }, fields: [] }
+  const { act } = found
   return {
     id: act.id,
     params: act.params as ParamsOf<O>,
     body: act.body as BodyIn<O>,
     base: act.base,
-    problem: new Problem(code, status, title[language], fields),
+    problem,
     page: getCommandPage(act),
   }
 }

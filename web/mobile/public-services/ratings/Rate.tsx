@@ -22,10 +22,10 @@ import { arithmeticOf, confidenceOf, inYuan } from '../../../shared/public-servi
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Chips } from '../../ui/Chips.tsx'
 import { Choice } from '../../ui/Choice.tsx'
-import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { Form } from '../../ui/form/Form.tsx'
+import { useFormValues } from '../../../shared/questions.ts'
 
 type Rating = ReturnsOf<typeof getRating>
 type RatingInput = BodyOf<typeof putRating>
@@ -108,18 +108,41 @@ function RatingForm({ rating: { words, until, offices, canRing }, send, byReceip
   const language = useLanguage()
   const [level, setLevel] = useState<RatingInput['level'] | ''>('')
   const [reasons, setReasons] = useState<RatingInput['reasons']>([])
-  const [more, setMore] = useState({ words: '', officeId: offices[0]?.id ?? '', mayRing: false })
+  // No draft is stored: a rating names staff, and may be given on a borrowed phone.
+  const more = useFormValues({ words: '', officeId: offices[0]?.id ?? '', mayRing: false })
   const sending = useAsyncAction(send)
   const bad = isBad(level)
   const question = t('ratings.asked', { what: t(words) })
   const voluntaryNote = t('ratings.free', { day: formatDate(until ?? '', language) })
   return (
-    <form
+    <Form
       className="card rating-more"
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (level !== '') sending.run({ level, reasons, ...(bad ? more : { words: '', mayRing: false }) }).catch(() => {})
-      }}
+      fields={
+        bad
+          ? {
+              words: { type: 'text', label: t('ratings.words'), hint: t('ratings.wordsRead'), lines: 3, longest: 500, dictated: true },
+              officeId: offices.length > 1 && {
+                type: 'one of',
+                label: t('ratings.office'),
+                options: offices.map(({ id }) => id),
+                nameOf: (chosen) => offices.find(({ id }) => id === chosen)?.name ?? '',
+              },
+              mayRing: canRing && { type: 'yes/no', label: t('ratings.mayRing') },
+            }
+          : {}
+      }
+      answers={more}
+      action={sending}
+      note={
+        <p className="note">
+          {bad ? t(byReceipt ? 'ratings.receipt.bad' : more.value.mayRing ? 'ratings.known' : 'ratings.unknown') : voluntaryNote}
+        </p>
+      }
+      submitLabel={level !== '' && t('ratings.send')}
+      extra={
+        isLargeText && <ReadAloud text={[question, ...ratingLevels.map((each) => t(ratingLevels.words[each])), voluntaryNote].join('\n')} />
+      }
+      onSend={() => level !== '' && sending.run({ level, reasons, ...(bad ? more.value : { words: '', mayRing: false }) })}
     >
       <div className="rating-levels">
         <Choice
@@ -145,33 +168,7 @@ function RatingForm({ rating: { words, until, offices, canRing }, send, byReceip
           />
         </div>
       )}
-      {bad && (
-        <Fields
-          fields={{
-            words: { type: 'text', label: t('ratings.words'), hint: t('ratings.wordsRead'), lines: 3, longest: 500, dictated: true },
-            officeId: offices.length > 1 && {
-              type: 'one of',
-              label: t('ratings.office'),
-              options: offices.map(({ id }) => id),
-              nameOf: (chosen) => offices.find(({ id }) => id === chosen)?.name ?? '',
-            },
-            mayRing: canRing && { type: 'yes/no', label: t('ratings.mayRing') },
-          }}
-          value={more}
-          change={(part) => setMore({ ...more, ...part })}
-        />
-      )}
-      <p className="note">
-        {bad ? t(byReceipt ? 'ratings.receipt.bad' : more.mayRing ? 'ratings.known' : 'ratings.unknown') : voluntaryNote}
-      </p>
-      <ErrorMessage problem={sending.problem} />
-      {level !== '' && (
-        <button type="submit" className="button wide" disabled={sending.busy}>
-          {t('ratings.send')}
-        </button>
-      )}
-      {isLargeText && <ReadAloud text={[question, ...ratingLevels.map((each) => t(ratingLevels.words[each])), voluntaryNote].join('\n')} />}
-    </form>
+    </Form>
   )
 }
 

@@ -2,7 +2,7 @@
  * Case tracking (查办件) by case number and receipt code, without an account. A link carries the code after `#`, so that it is never sent
  * as part of a URL.
  */
-import { lazy, Suspense, useState, type FormEvent } from 'react'
+import { lazy, Suspense, useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { getFollowedPaper } from '#contract/core/caseDocuments'
 import { followCase, takeFollowedStep } from '#contract/core/cases'
@@ -15,6 +15,7 @@ import { Page } from '../../ui/Page.tsx'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { CaseStatusView } from './CaseStatusView.tsx'
 import { StepForm } from './StepForm.tsx'
+import { SearchForm } from '../../../shared/form/SearchForm.tsx'
 
 // The chunk may fail to load offline. Rating needs a connection anyway, so render nothing.
 const ReceiptRating = lazy(() =>
@@ -50,8 +51,8 @@ export function TrackCasePage() {
   const request = useOperation(followCase, { params: { number }, secret }, { enabled: credentials !== undefined })
   const caseData = request.data
   const guide = useGuide(caseData)
-  function submit(event: FormEvent) {
-    event.preventDefault()
+  const isComplete = typed.number !== '' && typed.secret !== ''
+  function lookUp() {
     setCredentials({ number: typed.number.replaceAll(/\D/g, ''), secret: typed.secret.replaceAll(/[\s-]/g, '').toUpperCase() })
   }
   if (caseData !== undefined && guide !== undefined && caseData.steps.some((one) => one.step === step)) {
@@ -71,7 +72,7 @@ export function TrackCasePage() {
   return (
     <Page title={caseData === undefined ? t('mobile.services.follow') : localize(caseData.words)} back={part === null ? '/' : '/follow'}>
       {caseData === undefined ? (
-        <form className="card" onSubmit={submit} noValidate>
+        <SearchForm className="card" ready={isComplete} onSend={lookUp}>
           <Field label={t('mobile.services.caseNumber')} hint={t('mobile.services.onReceipt')}>
             {(attributes) => (
               <input
@@ -97,10 +98,10 @@ export function TrackCasePage() {
             )}
           </Field>
           <ErrorMessage problem={request.error} />
-          <button type="submit" className="button wide" disabled={typed.number === '' || typed.secret === ''}>
+          <button type="submit" className="button wide" disabled={!isComplete}>
             {t('mobile.services.look')}
           </button>
-        </form>
+        </SearchForm>
       ) : (
         <CaseStatusView
           whole={caseData}

@@ -6,6 +6,7 @@ import { Choice } from '../Choice.tsx'
 import { Dictate } from '../Dictate.tsx'
 import { Field } from '../Field.tsx'
 import { NativeSelect } from '../NativeSelect.tsx'
+import { FieldError } from './FieldError.tsx'
 import { Checkbox, CheckboxGroup, RadioGroup } from './OptionControls.tsx'
 import { useFieldText } from '../../../shared/core/cases/useFieldText.ts'
 
@@ -29,6 +30,12 @@ export function FormField({ definition, onEnter, renderControl, ...field }: Form
     <Field label={label} hint={hint} error={error}>
       {render}
     </Field>
+  )
+  const withError = (control: ReactElement): ReactElement => (
+    <>
+      {control}
+      <FieldError error={error} />
+    </>
   )
   const input = (props: ComponentProps<'input'>): ReactElement => labelled((aria) => <input {...aria} {...props} />)
   const textarea = (rows: number, maxLength: number): ReactElement =>
@@ -77,10 +84,10 @@ export function FormField({ definition, onEnter, renderControl, ...field }: Form
     case 'time':
       return input({ ...controlled, type: 'time' })
     case 'yes/no':
-      return <Checkbox label={label} checked={value === true} onChange={onChange} />
+      return withError(<Checkbox label={label} checked={value === true} onChange={onChange} />)
     case 'one of': {
       const options = definition.options.map((option) => ({ value: option, name: optionLabel(definition, option) }))
-      if (definition.spread) return <Choice label={label} options={options} value={text} onChange={onChange} />
+      if (definition.spread) return withError(<Choice label={label} options={options} value={text} onChange={onChange} />)
       return labelled((aria) => <NativeSelect {...aria} none={definition.none} options={options} value={text} onChange={onChange} />)
     }
     case 'radios':

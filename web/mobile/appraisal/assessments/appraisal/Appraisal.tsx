@@ -1,5 +1,5 @@
 /** Secretary appraisal (述职评议). A secretary sees their own report and result. A voter sees all reports and the secret ballot. */
-import { type FormEvent, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { z } from 'zod'
 import { getMyAppraisal, type MyAppraisal, putMyWords } from '#contract/appraisal/appraisals'
 import { bands } from '#contract/appraisal/assessments'
@@ -13,13 +13,11 @@ import { Empty, Loading } from '../../../../shared/states.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Choice } from '../../../ui/Choice.tsx'
 import { Facts } from '../../../ui/Facts.tsx'
-import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { useEncryptedValue } from '../../../ui/useEncryptedValue.ts'
 import { ConfirmSheet } from '../../../ui/ConfirmSheet.tsx'
-import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { castBallot, submitStoredBallots } from '../../../party-life/reviews/ballot.ts'
-import { EditConflict } from '../../../../shared/form/EditConflict.tsx'
+import { Form } from '../../../ui/form/Form.tsx'
 
 interface AppraisalParams {
   organisationId: string
@@ -123,45 +121,33 @@ function ReportForm({ params, saved, before, keep }: ReportFormProps) {
   const [draft, setDraft] = useState(before)
   const value = draft ?? saved
   const { words } = value
-  const { run, busy, problem } = useAction(putMyWords)
+  const action = useAction(putMyWords)
+  const isSent = words !== '' && words === saved.words
 
-  function change(next: ReportText) {
+  function change(part: Partial<ReportText>) {
+    const next = { ...value, ...part }
     setDraft(next)
     keep(next)
   }
 
-  async function send(event: FormEvent) {
-    event.preventDefault()
-    const { wordsVersion } = await run({ params, body: value })
+  async function send() {
+    const { wordsVersion } = await action.run({ params, body: value })
     // Keep text that was typed during the request.
     setDraft((current) => (current === null || current.words === words ? null : { ...current, version: wordsVersion }))
     keep(null)
   }
 
   return (
-    <form className="card" onSubmit={(event) => void send(event).catch(() => {})} noValidate>
-      <Field label={t('appraisal.words')} hint={t('appraisal.wordsHint')} error={problem?.of('body.words')}>
-        {(attributes) => (
-          <textarea
-            {...attributes}
-            rows={8}
-            maxLength={1500}
-            value={words}
-            onChange={({ target }) => change({ ...value, words: target.value })}
-          />
-        )}
-      </Field>
-      <EditConflict edit={{ value, base: undefined, saved, rebase: change }} labels={{ words: t('appraisal.words') }} problem={problem}>
-        <ErrorMessage problem={problem} except={['body.words']} />
-      </EditConflict>
-      {words !== '' && words === saved.words ? (
-        <p role="status">{t('appraisal.sent')}</p>
-      ) : (
-        <button type="submit" className="button wide" disabled={busy || words.trim() === ''}>
-          {t('appraisal.send')}
-        </button>
-      )}
-    </form>
+    <Form
+      className="card"
+      fields={{ words: { type: 'text', label: t('appraisal.words'), hint: t('appraisal.wordsHint'), longest: 1500, lines: 8 } }}
+      answers={{ value, change, base: undefined, saved, rebase: change }}
+      action={action}
+      ready={!isSent && words.trim() !== ''}
+      note={isSent && <p role="status">{t('appraisal.sent')}</p>}
+      submitLabel={!isSent && t('appraisal.send')}
+      onSend={send}
+    />
   )
 }
 

@@ -16,6 +16,7 @@ import { Page } from '../../../ui/Page.tsx'
 import { PlaceLink } from '../../../ui/PlaceLink.tsx'
 import { isFreeText } from '../../../public-services/services/CaseRows.tsx'
 import { OwnProcedureLinks } from '../../../public-services/services/OwnProcedureLinks.tsx'
+import { SearchForm } from '../../../../shared/form/SearchForm.tsx'
 
 export function CaseInbox() {
   const t = useT()
@@ -46,12 +47,7 @@ export function CaseInbox() {
         </PlaceLink>
       }
     >
-      <form
-        onSubmit={(event) => {
-          event.preventDefault()
-          setQ(typed.trim() === '' ? undefined : typed.trim())
-        }}
-      >
+      <SearchForm onSend={() => setQ(typed.trim() || undefined)}>
         <input
           type="search"
           aria-label={t('mobile.desk.search')}
@@ -63,7 +59,7 @@ export function CaseInbox() {
             if (event.target.value === '') setQ(undefined)
           }}
         />
-      </form>
+      </SearchForm>
       <h2>{t(q === undefined ? 'mobile.desk.waiting' : 'mobile.desk.found')}</h2>
       {rows === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
       {rows?.length === 0 && <p className="nothing">{t(q === undefined ? 'mobile.desk.none' : 'mobile.desk.notFound')}</p>}

@@ -1,5 +1,5 @@
 /** Door check page (门口核验): scans and verifies a pass offline. The user decides whether to admit the holder; the page never does. */
-import { type ChangeEvent, type FormEvent, useEffect, useRef, useState } from 'react'
+import { type ChangeEvent, useEffect, useRef, useState } from 'react'
 import { putDoorCheck } from '#contract/party-life/passes'
 import { type Trust, type Verdict, verify } from '#pass'
 import { formatDateTime, formatTime } from '../../../../shared/dates.ts'
@@ -23,6 +23,7 @@ import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { type LocalDoorCheck, removeCheck, saveCheck, getHolderDetails } from './checks.ts'
 import { platformNow } from './copy.ts'
 import { DoorChecks, decisionOf, useLocalDoorChecks } from './DoorChecks.tsx'
+import { SearchForm } from '../../../../shared/form/SearchForm.tsx'
 import './pass.css'
 
 /** After a decision, the camera ignores the same pass for this long, because its holder is still walking past. */
@@ -181,8 +182,7 @@ interface ManualInputProps {
 function ManualInput({ onText, onTrouble }: ManualInputProps) {
   const t = useT()
   const [typed, setTyped] = useState('')
-  function submit(event: FormEvent) {
-    event.preventDefault()
+  function check() {
     onText(typed)
     setTyped('')
   }
@@ -195,7 +195,7 @@ function ManualInput({ onText, onTrouble }: ManualInputProps) {
     else onText(read.text)
   }
   return (
-    <form className="card" onSubmit={submit} noValidate>
+    <SearchForm className="card" onSend={check}>
       <Field label={t('mobile.door.typed')}>
         {(attributes) => (
           <input
@@ -217,7 +217,7 @@ function ManualInput({ onText, onTrouble }: ManualInputProps) {
           {t('mobile.door.check')}
         </button>
       </div>
-    </form>
+    </SearchForm>
   )
 }
 

@@ -20,6 +20,7 @@ import { Page } from '../../../ui/Page.tsx'
 import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
 import { postHasPermission } from './gathering.ts'
+import { useDraft } from '../../../../shared/form/draft.ts'
 
 type Exemption = ReturnsOf<typeof listExemptions>['items'][number]
 
@@ -182,7 +183,7 @@ function HomeVisitSheet({ organisationId, item, refused: last, onClose }: HomeVi
   const { me } = useSession()
   const rejected = last?.params.exemptionId === item.id ? last : undefined
   const [visitId] = useState(() => rejected?.params.visitId ?? newId())
-  const answers = useFormValues({ on: today(), visitors: me.name, brought: '', ...rejected?.body })
+  const answers = useDraft(`homeVisit.${item.id}`, { on: today(), visitors: me.name, brought: '', ...rejected?.body })
   const { run, busy, problem } = useAction(putHomeVisit)
   return (
     <FormSheet

@@ -2,7 +2,6 @@
  * Form for the meeting record: times, host, and the discussion and decisions for each agenda item. It is prefilled from the plan. Every
  * keystroke is saved on the device until the record is submitted.
  */
-import type { FormEvent } from 'react'
 import { useLocation } from 'wouter'
 import { listNotifications } from '#contract/portal/notifications'
 import { putRecord } from '#contract/party-life/record'
@@ -27,8 +26,6 @@ import { useSession } from '../../../../shared/session.tsx'
 import { actionableNotificationsQuery } from '../../../../shared/tasks.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
-import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
 import { DecisionLinks } from '../../../../shared/party-life/decisions/DecisionLinks.tsx'
 import { Contributions } from './Contributions.tsx'
@@ -42,6 +39,7 @@ import { RecordItem, Speeches } from './RecordItem.tsx'
 import { WithGathering } from './WithGathering.tsx'
 import { RecordConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
 import { focusConflict } from '../../../../shared/form/ConflictTable.tsx'
+import { FormPage } from '../../../ui/form/Form.tsx'
 
 export function RecordPage(path: GatheringPath) {
   const t = useT()
@@ -98,19 +96,16 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
     return true
   }
 
-  function submit(event: FormEvent) {
-    event.preventDefault()
+  async function send(): Promise<void> {
     if (isOvertaken) return focusConflict()
-    const saved = (isDone: boolean) => {
-      if (!isDone) return
-      draft.clear()
-      navigate(back, { replace: true })
-    }
-    saving.run().then(saved, () => {})
+    if (!(await saving.run())) return
+    draft.clear()
+    navigate(back, { replace: true })
   }
 
   return (
-    <Page
+    <FormPage
+      id="record"
       title={t('mobile.record.title')}
       back={back}
       aside={
@@ -120,70 +115,67 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
           </span>
         )
       }
-      foot={
+      action={{ busy: isBusy, problem }}
+      ready={canEdit}
+      errorFields={['body']}
+      note={
         <>
-          <ErrorMessage problem={problem} except={['body']} />
           {record.votes.length === 0 && <DecisionLinks record={gathering} />}
           <p className="note">{t('mobile.record.signNote')}</p>
-          <div className="acts">
-            <button type="submit" form="record" className="button" disabled={isBusy || !canEdit}>
-              {t('mobile.record.save')}
-            </button>
-          </div>
         </>
       }
+      submitLabel={t('mobile.record.save')}
+      onSend={send}
     >
-      <form id="record" onSubmit={submit} noValidate>
-        {!canEdit && <p className="note">{t('mobile.record.closed')}</p>}
-        {correctionRequest !== undefined && (
-          <section className="card late-edge">
-            <p>{localize(correctionRequest.body)}</p>
+      {!canEdit && <p className="note">{t('mobile.record.closed')}</p>}
+      {correctionRequest !== undefined && (
+        <section className="card late-edge">
+          <p>{localize(correctionRequest.body)}</p>
+        </section>
+      )}
+      {isOvertaken && !saving.busy && <RecordConflict recording={recording} saved={savedRecord} />}
+      {canEdit && <RecordAttendance gathering={gathering} />}
+      <section className="card">
+        <Fields value={record} change={change} error={error} fields={fields} />
+      </section>
+
+      <section className="card">
+        <Fields
+          value={record}
+          change={change}
+          error={error}
+          fields={{
+            minutes: {
+              type: 'text',
+              label: t('mobile.meeting.minutes'),
+              hint: t('mobile.record.minutesHint'),
+              longest: 50_000,
+              lines: 4,
+              dictated: true,
+            },
+          }}
+        />
+      </section>
+      <PhotosField gathering={gathering} value={draft.value} change={draft.change} error={error('fileIds')} />
+
+      <Contributions gathering={gathering} />
+      <h2>{t('mobile.meeting.agenda')}</h2>
+      {record.agenda.map((item, n) => (
+        <RecordItem key={item.id} item={item} n={n} recording={recording} />
+      ))}
+      <button type="button" className="text more" onClick={() => items.add(newItem())}>
+        <Icon name="plus" />
+        {t('mobile.record.addItem')}
+      </button>
+      {record.speeches.some(({ itemId }) => itemId === null) && (
+        <>
+          <h2>{t('mobile.record.speeches')}</h2>
+          <section className="card">
+            <Speeches of={null} recording={recording} onVote={(title) => votes.begin(record.agenda[0]?.id ?? '', title)} />
           </section>
-        )}
-        {isOvertaken && !saving.busy && <RecordConflict recording={recording} saved={savedRecord} />}
-        {canEdit && <RecordAttendance gathering={gathering} />}
-        <section className="card">
-          <Fields value={record} change={change} error={error} fields={fields} />
-        </section>
-
-        <section className="card">
-          <Fields
-            value={record}
-            change={change}
-            error={error}
-            fields={{
-              minutes: {
-                type: 'text',
-                label: t('mobile.meeting.minutes'),
-                hint: t('mobile.record.minutesHint'),
-                longest: 50_000,
-                lines: 4,
-                dictated: true,
-              },
-            }}
-          />
-        </section>
-        <PhotosField gathering={gathering} value={draft.value} change={draft.change} error={error('fileIds')} />
-
-        <Contributions gathering={gathering} />
-        <h2>{t('mobile.meeting.agenda')}</h2>
-        {record.agenda.map((item, n) => (
-          <RecordItem key={item.id} item={item} n={n} recording={recording} />
-        ))}
-        <button type="button" className="text more" onClick={() => items.add(newItem())}>
-          <Icon name="plus" />
-          {t('mobile.record.addItem')}
-        </button>
-        {record.speeches.some(({ itemId }) => itemId === null) && (
-          <>
-            <h2>{t('mobile.record.speeches')}</h2>
-            <section className="card">
-              <Speeches of={null} recording={recording} onVote={(title) => votes.begin(record.agenda[0]?.id ?? '', title)} />
-            </section>
-          </>
-        )}
-      </form>
-    </Page>
+        </>
+      )}
+    </FormPage>
   )
 }
 

@@ -1,5 +1,5 @@
 /** Meeting sign-in page. On site, the member scans or types the rotating code. Online, they tap a button. */
-import { useEffect, useRef, useState, type FormEvent } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { useSearch } from 'wouter'
 import { signInToGathering } from '#contract/party-life/attendance'
 import type { ReturnsOf } from '#contract/operation'
@@ -13,6 +13,7 @@ import { Page } from '../../../ui/Page.tsx'
 import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { findAttendingPost, type Gathering, type GatheringPath, isPresent, postHasPermission, gatheringHref } from './gathering.ts'
 import { WithGathering } from './WithGathering.tsx'
+import { Form } from '../../../ui/form/Form.tsx'
 
 type SignedIn = ReturnsOf<typeof signInToGathering>
 
@@ -54,11 +55,6 @@ function SignInForm({ gathering }: { gathering: Gathering }) {
     signIn('CODE', scanned)
   })
 
-  function submit(event: FormEvent) {
-    event.preventDefault()
-    signIn('CODE', parseToken(typed))
-  }
-
   const back = gatheringHref(gathering)
   const myAttendance = gathering.roster.find((row) => row.memberId === memberId)
   const signedIn =
@@ -94,7 +90,15 @@ function SignInForm({ gathering }: { gathering: Gathering }) {
               </button>
             </section>
           )}
-          <form className="card" onSubmit={submit} noValidate>
+          {/* The page shows the error, because all three ways to sign in share it. */}
+          <Form
+            className="card"
+            action={{ busy, problem: null }}
+            ready={typed.trim() !== ''}
+            submitLabel={t('mobile.act.signIn')}
+            submitClass={gathering.mode === 'ONSITE' ? 'wide' : 'outline wide'}
+            onSend={() => signIn('CODE', parseToken(typed))}
+          >
             <h2>{t('mobile.signIn.onsite')}</h2>
             <p className="quiet">{t('mobile.signIn.onsiteHint')}</p>
             <Field label={t('mobile.signIn.code')}>
@@ -110,14 +114,7 @@ function SignInForm({ gathering }: { gathering: Gathering }) {
                 />
               )}
             </Field>
-            <button
-              type="submit"
-              className={gathering.mode === 'ONSITE' ? 'button wide' : 'button outline wide'}
-              disabled={busy || typed.trim() === ''}
-            >
-              {t('mobile.act.signIn')}
-            </button>
-          </form>
+          </Form>
         </>
       )}
       <ErrorMessage problem={problem} />

@@ -1,5 +1,5 @@
 /** Form to plan a gathering: kinds, time, place and agenda. A new plan is prefilled. */
-import { type FormEvent, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { Link, useLocation, useSearch } from 'wouter'
 import { listGatherings, notifyGathering, putGathering, segmentKinds, startGathering } from '#contract/party-life/meetings'
 import { listMembers } from '#contract/directory/members'
@@ -35,12 +35,12 @@ import { addDays, today } from '../../../ui/days.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
 import { useGuestsHint } from '../../../../shared/party-life/decisions/useGuestsHint.ts'
 import { GuestFields } from './Guests.tsx'
 import { type PlanDraft, type PrefillSources, usePrefilledPlan } from './usePrefilledPlan.ts'
 import { PlanConflict } from '../../../../shared/party-life/meetings/GatheringConflict.tsx'
+import { FormPage } from '../../../ui/form/Form.tsx'
 
 /** The search range for the branch's previous gathering. */
 const backDays = 400
@@ -178,139 +178,131 @@ function PlanForm({ organisationId, draft: name, before, given, sources, refused
     navigate(`${gatheringHref({ organisationId, id: plan.id })}${next === 'begin' ? '/roll' : ''}`, { replace: true })
   }
 
-  function submit(event: FormEvent) {
-    event.preventDefault()
-    void saving.run(before !== undefined ? undefined : isAlreadyHeld ? 'begin' : 'tell').catch(() => {})
-  }
-
   return (
-    <Page
+    <FormPage
+      id="plan"
       title={t(before === undefined ? 'mobile.plan.title' : 'mobile.plan.edit')}
       back={before === undefined ? '/meetings' : gatheringHref(before)}
-      foot={
-        <>
-          <ErrorMessage problem={problem} except={['body.segments', ...errorPathsOf(fields)]} />
-          <div className="acts">
-            {before === undefined && (
+      action={{ busy: saving.busy, problem }}
+      errorFields={['body.segments', ...errorPathsOf(fields)]}
+      extra={
+        before === undefined && (
+          <button
+            type="button"
+            className="button outline"
+            disabled={saving.busy}
+            onClick={() => void saving.run(undefined).catch(() => {})}
+          >
+            {t('mobile.plan.save')}
+          </button>
+        )
+      }
+      submitLabel={t(
+        before !== undefined ? 'mobile.plan.saveChange' : isAlreadyHeld ? 'mobile.plan.saveAndCall' : 'mobile.plan.saveAndTell',
+      )}
+      onSend={() => saving.run(before !== undefined ? undefined : isAlreadyHeld ? 'begin' : 'tell')}
+    >
+      {before && opened && hasConflict(before) && !saving.busy && (
+        <PlanConflict
+          planning={planning}
+          upon={planned(opened)}
+          gathering={before}
+          onResolve={(part) => {
+            draft.change(part)
+            setOpened(before)
+          }}
+        />
+      )}
+      {guestsHint && <p className="wait">{guestsHint}</p>}
+      <Chips
+        label={t('mobile.plan.kinds')}
+        hint={t('mobile.plan.kindsHint')}
+        error={error('segments')}
+        chosen={kinds}
+        options={planning.offered.map((value) => ({ value, name: t(segmentKinds.words[value]) }))}
+        onChange={planning.choose}
+      />
+      {planning.hasNone && postHasPermission(post, 'write:member') && (
+        <p className="note">
+          {t('shared.groups.before')}{' '}
+          <Link href="/groups" className="text">
+            {t('shared.groups.add')}
+          </Link>
+        </p>
+      )}
+      {before === undefined && sameMonthGatherings.length > 0 && (
+        <ul className="note" aria-live="polite">
+          {sameMonthGatherings.map((one) => (
+            <li key={one.id}>
+              {one.text}{' '}
+              <Link
+                href={one.takes ? `${gatheringHref(one)}/edit?${kinds.map((kind) => `kind=${kind}`).join('&')}` : gatheringHref(one)}
+                className="text"
+              >
+                {t(one.takes ? 'shared.sameMonth.add' : 'mobile.duty.look')}
+              </Link>
+            </li>
+          ))}
+        </ul>
+      )}
+      <section className="card">
+        <Fields
+          value={plan}
+          change={draft.change}
+          error={error}
+          fields={{
+            ...fields,
+            day: { ...fields.day, hint: isAlreadyHeld ? t('mobile.plan.held') : undefined },
+            place: { ...fields.place, hint: draft.placeHint },
+            hostId: {
+              type: 'one of',
+              label: t('mobile.plan.host'),
+              none: t('mobile.plan.noHost'),
+              ...optionsFrom(hosts.map((host) => [host.id, host.name])),
+            },
+          }}
+        />
+      </section>
+      <h2>{t('mobile.meeting.agenda')}</h2>
+      {draft.agendaHint !== undefined && <p className="quiet">{draft.agendaHint}</p>}
+      {plan.agenda.length > 0 && (
+        <ol className="card agenda-edit">
+          {plan.agenda.map((item, n) => (
+            <li key={item.id}>
+              <input
+                aria-label={t('mobile.record.item', { n: n + 1 })}
+                aria-invalid={error(`agenda.${n}`) !== undefined}
+                maxLength={120}
+                value={item.title}
+                placeholder={t('mobile.plan.itemPlaceholder')}
+                onChange={(event) => agenda.set(item, { title: event.target.value })}
+              />
               <button
                 type="button"
-                className="button outline"
-                disabled={saving.busy}
-                onClick={() => void saving.run(undefined).catch(() => {})}
+                className="plain"
+                disabled={n === 0}
+                aria-label={t('mobile.plan.itemUp', { n: n + 1 })}
+                onClick={() => agenda.move(item, n - 1)}
               >
-                {t('mobile.plan.save')}
+                <Icon name="up" />
               </button>
-            )}
-            <button type="submit" form="plan" className="button" disabled={saving.busy}>
-              {t(before !== undefined ? 'mobile.plan.saveChange' : isAlreadyHeld ? 'mobile.plan.saveAndCall' : 'mobile.plan.saveAndTell')}
-            </button>
-          </div>
-        </>
-      }
-    >
-      <form id="plan" onSubmit={submit} noValidate>
-        {before && opened && hasConflict(before) && !saving.busy && (
-          <PlanConflict
-            planning={planning}
-            upon={planned(opened)}
-            gathering={before}
-            onResolve={(part) => {
-              draft.change(part)
-              setOpened(before)
-            }}
-          />
-        )}
-        {guestsHint && <p className="wait">{guestsHint}</p>}
-        <Chips
-          label={t('mobile.plan.kinds')}
-          hint={t('mobile.plan.kindsHint')}
-          error={error('segments')}
-          chosen={kinds}
-          options={planning.offered.map((value) => ({ value, name: t(segmentKinds.words[value]) }))}
-          onChange={planning.choose}
-        />
-        {planning.hasNone && postHasPermission(post, 'write:member') && (
-          <p className="note">
-            {t('shared.groups.before')}{' '}
-            <Link href="/groups" className="text">
-              {t('shared.groups.add')}
-            </Link>
-          </p>
-        )}
-        {before === undefined && sameMonthGatherings.length > 0 && (
-          <ul className="note" aria-live="polite">
-            {sameMonthGatherings.map((one) => (
-              <li key={one.id}>
-                {one.text}{' '}
-                <Link
-                  href={one.takes ? `${gatheringHref(one)}/edit?${kinds.map((kind) => `kind=${kind}`).join('&')}` : gatheringHref(one)}
-                  className="text"
-                >
-                  {t(one.takes ? 'shared.sameMonth.add' : 'mobile.duty.look')}
-                </Link>
-              </li>
-            ))}
-          </ul>
-        )}
-        <section className="card">
-          <Fields
-            value={plan}
-            change={draft.change}
-            error={error}
-            fields={{
-              ...fields,
-              day: { ...fields.day, hint: isAlreadyHeld ? t('mobile.plan.held') : undefined },
-              place: { ...fields.place, hint: draft.placeHint },
-              hostId: {
-                type: 'one of',
-                label: t('mobile.plan.host'),
-                none: t('mobile.plan.noHost'),
-                ...optionsFrom(hosts.map((host) => [host.id, host.name])),
-              },
-            }}
-          />
-        </section>
-        <h2>{t('mobile.meeting.agenda')}</h2>
-        {draft.agendaHint !== undefined && <p className="quiet">{draft.agendaHint}</p>}
-        {plan.agenda.length > 0 && (
-          <ol className="card agenda-edit">
-            {plan.agenda.map((item, n) => (
-              <li key={item.id}>
-                <input
-                  aria-label={t('mobile.record.item', { n: n + 1 })}
-                  aria-invalid={error(`agenda.${n}`) !== undefined}
-                  maxLength={120}
-                  value={item.title}
-                  placeholder={t('mobile.plan.itemPlaceholder')}
-                  onChange={(event) => agenda.set(item, { title: event.target.value })}
-                />
-                <button
-                  type="button"
-                  className="plain"
-                  disabled={n === 0}
-                  aria-label={t('mobile.plan.itemUp', { n: n + 1 })}
-                  onClick={() => agenda.move(item, n - 1)}
-                >
-                  <Icon name="up" />
-                </button>
-                <button
-                  type="button"
-                  className="plain"
-                  aria-label={t('mobile.plan.itemRemove', { n: n + 1 })}
-                  onClick={() => agenda.remove(item)}
-                >
-                  <Icon name="close" />
-                </button>
-              </li>
-            ))}
-          </ol>
-        )}
-        <button type="button" className="text more" onClick={() => agenda.add(newItem())}>
-          <Icon name="plus" />
-          {t('mobile.record.addItem')}
-        </button>
-        <GuestFields organisationId={organisationId} guests={plan.guests} onGuests={(guests) => draft.change({ guests })} />
-      </form>
-    </Page>
+              <button
+                type="button"
+                className="plain"
+                aria-label={t('mobile.plan.itemRemove', { n: n + 1 })}
+                onClick={() => agenda.remove(item)}
+              >
+                <Icon name="close" />
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
+      <button type="button" className="text more" onClick={() => agenda.add(newItem())}>
+        <Icon name="plus" />
+        {t('mobile.record.addItem')}
+      </button>
+      <GuestFields organisationId={organisationId} guests={plan.guests} onGuests={(guests) => draft.change({ guests })} />
+    </FormPage>
   )
 }

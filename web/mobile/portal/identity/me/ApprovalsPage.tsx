@@ -1,5 +1,5 @@
 /** Two-person approvals (双人办理): requests for the user to decide, and the user's own requests, which can be withdrawn while pending. */
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import type { z } from 'zod'
 import type { IssuedCodes } from '#contract/administration/activation'
 import {
@@ -13,10 +13,11 @@ import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { Failed, Loading } from '../../../../shared/states.tsx'
-import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { BottomSheet } from '../../../ui/BottomSheet.tsx'
 import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { Form } from '../../../ui/form/Form.tsx'
+import { useDraft } from '../../../../shared/form/draft.ts'
 import '../../../../shared/administration/activation/slipTranslations.ts'
 import '../../../../shared/portal/identity/approvalTranslations.ts'
 
@@ -82,22 +83,18 @@ function PendingRequestCard({ asked, onIssued }: { asked: ApprovalRequest; onIss
   const t = useT()
   const { run, busy, problem } = useAction(decideAgreement)
   const [isRejecting, setRejecting] = useState(false)
-  const [reason, setReason] = useState('')
-  const decide = (agreed: boolean) =>
-    void run({ params: { agreementId: asked.id }, body: { agreed, reason } }).then(
-      ({ activation }) => activation && onIssued(activation.slips[0]),
-      () => {},
-    )
-  function reject(event: FormEvent) {
-    event.preventDefault()
-    decide(false)
+  const draft = useDraft(`approval.${asked.id}`, { reason: '' })
+  async function decide(agreed: boolean): Promise<void> {
+    const { activation } = await run({ params: { agreementId: asked.id }, body: { agreed, reason: agreed ? '' : draft.value.reason } })
+    draft.clear()
+    if (activation) onIssued(activation.slips[0])
   }
   return (
     <article className="card">
       <RequestSummary asked={asked} />
       {!isRejecting && <ErrorMessage problem={problem} />}
       <div className="card-acts">
-        <button type="button" className="button small" disabled={busy} onClick={() => decide(true)}>
+        <button type="button" className="button small" disabled={busy} onClick={() => void decide(true).catch(() => {})}>
           {t('shared.agreements.agree')}
         </button>
         <button type="button" className="text" disabled={busy} onClick={() => setRejecting(true)}>
@@ -106,17 +103,13 @@ function PendingRequestCard({ asked, onIssued }: { asked: ApprovalRequest; onIss
       </div>
       {isRejecting && (
         <BottomSheet title={t('shared.agreements.refuse')} onClose={() => setRejecting(false)}>
-          <form noValidate onSubmit={reject}>
-            <Field label={t('shared.agreements.why')} error={problem?.of('body.reason')}>
-              {(attributes) => (
-                <textarea {...attributes} rows={3} maxLength={200} value={reason} onChange={(event) => setReason(event.target.value)} />
-              )}
-            </Field>
-            <ErrorMessage problem={problem} except={['body.reason']} />
-            <button type="submit" className="button wide" disabled={busy}>
-              {t('shared.agreements.refuse')}
-            </button>
-          </form>
+          <Form
+            fields={{ reason: { type: 'text', label: t('shared.agreements.why'), longest: 200, lines: 3 } }}
+            answers={draft}
+            action={{ busy, problem }}
+            submitLabel={t('shared.agreements.refuse')}
+            onSend={() => decide(false)}
+          />
         </BottomSheet>
       )}
     </article>

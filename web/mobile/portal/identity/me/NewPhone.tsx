@@ -1,5 +1,5 @@
 /** Changes the sign-in phone number, after verifying the new number with a code. */
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { changePhone, requestNewPhone } from '#contract/portal/identity'
 import { parsePhoneNumber } from '../../../../shared/digits.ts'
 import { useT } from '../../../../shared/i18n.ts'
@@ -7,7 +7,7 @@ import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { Form } from '../../../ui/form/Form.tsx'
 
 export function NewPhone() {
   const t = useT()
@@ -20,8 +20,7 @@ export function NewPhone() {
   const [done, setDone] = useState(false)
   const problem = changing.problem ?? codeRequest.problem
 
-  async function submit(event: FormEvent) {
-    event.preventDefault()
+  async function send() {
     changing.reset()
     if (sent === undefined) {
       const { demoCode } = await codeRequest.run({ body: { phone } })
@@ -40,7 +39,13 @@ export function NewPhone() {
           {t(done ? 'mobile.newPhone.done' : 'mobile.newPhone.withoutSms')}
         </p>
       ) : (
-        <form className="card" onSubmit={(event) => void submit(event).catch(() => {})} noValidate>
+        <Form
+          className="card"
+          action={{ busy: codeRequest.busy || changing.busy, problem }}
+          errorFields={['body.phone', 'body.code']}
+          submitLabel={t(sent === undefined ? 'shared.signIn.ask' : 'mobile.newPhone.save')}
+          onSend={send}
+        >
           <Field label={t('mobile.newPhone.phone')} hint={t('mobile.newPhone.hint')} error={problem?.of('body.phone')}>
             {(attributes) => (
               <input
@@ -70,11 +75,7 @@ export function NewPhone() {
               )}
             </Field>
           )}
-          <ErrorMessage problem={problem} except={['body.phone', 'body.code']} />
-          <button type="submit" className="button wide" disabled={codeRequest.busy || changing.busy}>
-            {t(sent === undefined ? 'shared.signIn.ask' : 'mobile.newPhone.save')}
-          </button>
-        </form>
+        </Form>
       )}
     </Page>
   )

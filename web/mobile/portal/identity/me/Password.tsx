@@ -1,12 +1,12 @@
 /** Sets, changes or removes the user's optional password. Requires the same re-authentication as in the console. */
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { removePassword, setPassword } from '#contract/portal/identity'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { Form } from '../../../ui/form/Form.tsx'
 
 export function Password() {
   const t = useT()
@@ -17,8 +17,7 @@ export function Password() {
   const setting = useAction(setPassword)
   const removing = useAction(removePassword)
 
-  async function save(event: FormEvent) {
-    event.preventDefault()
+  async function save() {
     setDone(undefined)
     await setting.run({ body: { password } })
     setNew('')
@@ -38,7 +37,14 @@ export function Password() {
           {t(`shared.password.${done}`)}
         </p>
       )}
-      <form className="card" onSubmit={(event) => void save(event).catch(() => {})} noValidate>
+      <Form
+        className="card"
+        action={{ busy: setting.busy, problem: setting.problem ?? removing.problem }}
+        ready={password.length >= 10}
+        errorFields={['body.password']}
+        submitLabel={t('shared.password.save')}
+        onSend={save}
+      >
         <Field label={t('shared.password.new')} hint={t('shared.password.newHint')} error={setting.problem?.of('body.password')}>
           {(attributes) => (
             <input
@@ -56,11 +62,7 @@ export function Password() {
           <input type="checkbox" checked={isVisible} onChange={(event) => setVisible(event.target.checked)} />
           <span>{t('shared.password.show')}</span>
         </label>
-        <ErrorMessage problem={setting.problem ?? removing.problem} except={['body.password']} />
-        <button type="submit" className="button wide" disabled={setting.busy || password.length < 10}>
-          {t('shared.password.save')}
-        </button>
-      </form>
+      </Form>
       {me.hasPassword && me.withoutSms !== true && (
         <section className="card">
           <p>{t('shared.password.has')}</p>
