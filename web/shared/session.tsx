@@ -6,6 +6,7 @@ import { type QueryClient, useQueryClient } from '@tanstack/react-query'
 import { Logo } from './branding.tsx'
 import { clearOfflineData, onSignedOut, onStaffSignInNeeded, type Problem, setPostOverride, countPendingCommands } from './client.ts'
 import { saveLocal, loadLocal } from './device.ts'
+import { clearAllDrafts } from './form/draft.ts'
 import { useT } from './i18n.ts'
 import { prefetchOperation, useAction, useOperation } from './query.ts'
 import { hasSmsCodes, type Me, type Post, type Session, SessionContext, useSession } from './sessionContext.ts'
@@ -157,6 +158,7 @@ export function SessionGate({ face, prefers, signInNotice, renderVisitor, onSign
     if (!(await trySignOut(() => signOutAction.run({})))) return
     setSignedOutHere(true)
     onSignOut?.()
+    clearAllDrafts()
     await clearOfflineData()
     queries.clear()
     setSignedOut(true)

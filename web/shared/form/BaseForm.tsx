@@ -19,7 +19,10 @@ export function BaseForm({ action, ready = true, onSend, ref, ...attributes }: B
   useImperativeHandle(ref, () => form.current as HTMLFormElement)
   useSaveKey(form, () => form.current?.requestSubmit())
   useEffect(() => {
-    if (problem) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
+    const field = problem ? form.current?.querySelector<HTMLElement>('[aria-invalid="true"]') : undefined
+    // A field in a collapsed section cannot take the focus.
+    field?.closest('details')?.setAttribute('open', '')
+    field?.focus()
   }, [problem])
   return (
     <form
