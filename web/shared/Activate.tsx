@@ -1,10 +1,11 @@
 /** The first sign-in with a printed activation code. Loaded on demand, to keep the phone's first visit small. */
-import { type FormEvent, useId, useState } from 'react'
+import { useState } from 'react'
 import { activate, activateWithPhoneKey, checkActivationCode } from '#contract/administration/activation'
 import { listDemoPeople } from '#contract/portal/identity'
-import { call } from './client.ts'
+import { call, Problem } from './client.ts'
 import { deviceId } from './device.ts'
 import { parsePhoneNumber } from './digits.ts'
+import { InlineField, InlineForm } from './form/InlineForm.tsx'
 import { addTranslations, useT } from './i18n.ts'
 import en from './administration/activation/i18n/activate.en.json'
 import zh from './administration/activation/i18n/activate.zh.json'
@@ -30,9 +31,8 @@ const inputs = [
 
 export function Activate({ initialPhone, deviceName, onSignedIn, onBack }: ActivateProps) {
   const t = useT()
-  const id = useId()
   const [values, setValues] = useState({ phone: initialPhone, code: '', password: '', again: '' })
-  const [differs, setDiffers] = useState(false)
+  const [mismatch, setMismatch] = useState<Problem>()
   const activation = useAction(activate)
   const check = useAction(checkActivationCode)
   // With phone keys, the code decides which secret the user sets.
@@ -52,12 +52,12 @@ export function Activate({ initialPhone, deviceName, onSignedIn, onBack }: Activ
     onSignedIn()
   }
 
-  async function submit(event: FormEvent) {
-    event.preventDefault()
+  async function submit() {
     if (!asksPassword) return setOffersPhoneKey((await check.run({ body: slip() })).offersPhoneKey)
     const { password, again } = values
-    setDiffers(password !== again)
-    if (password !== again) return
+    const message = t('activate.differs')
+    if (password !== again) return setMismatch(new Problem('INVALID', 0, message, [{ path: 'body.again', message }]))
+    setMismatch(undefined)
     await activation.run({ body: { ...slip(), password, deviceName } })
     finish()
   }
@@ -73,40 +73,34 @@ export function Activate({ initialPhone, deviceName, onSignedIn, onBack }: Activ
         />
       </>
     )
-  const error = differs ? t('activate.differs') : (problem?.fields[0]?.message ?? problem?.message)
   return (
     <>
       <h1>{t('activate.title')}</h1>
-      <form onSubmit={(event) => void submit(event).catch(() => {})} noValidate>
+      <InlineForm
+        noValidate
+        submitLabel={t(asksPassword ? 'activate.submit' : 'activate.next')}
+        action={{ busy, problem: mismatch ?? problem }}
+        onSend={submit}
+        footer={
+          <button type="button" className="text" onClick={onBack}>
+            {t('activate.back')}
+          </button>
+        }
+      >
         {inputs
           .filter(({ type }) => asksPassword || type !== 'password')
-          .flatMap(({ name, label, ...input }) => [
-            <label key={label} htmlFor={`${id}${name}`}>
-              {t(label)}
-            </label>,
-            <input
-              key={name}
-              id={`${id}${name}`}
+          .map(({ label, ...input }) => (
+            <InlineField
+              key={label}
+              label={t(label)}
               {...input}
               maxLength={200}
-              value={values[name]}
-              aria-invalid={name === 'again' ? differs : problem?.of(`body.${name}`) !== undefined}
-              onChange={(event) => setValues({ ...values, [name]: event.target.value })}
-            />,
-          ])}
+              value={values[input.name]}
+              onChange={(typed) => setValues({ ...values, [input.name]: typed })}
+            />
+          ))}
         <p className="sign-in-sent">{t(offersPhoneKey === true && !isDeclined ? 'phoneKey.notHere' : 'activate.hint')}</p>
-        {error !== undefined && (
-          <p className="sign-in-problem" role="alert">
-            {error}
-          </p>
-        )}
-        <button type="submit" className="button" disabled={busy}>
-          {t(asksPassword ? 'activate.submit' : 'activate.next')}
-        </button>
-        <button type="button" className="text" onClick={onBack}>
-          {t('activate.back')}
-        </button>
-      </form>
+      </InlineForm>
     </>
   )
 }

@@ -1,8 +1,10 @@
 /** Asks for an SMS code, the password or the PIN before a sensitive action (step-up authentication). The action then continues automatically. */
-import { type FormEvent, lazy, Suspense, useContext, useEffect, useId, useRef, useState } from 'react'
+import { lazy, Suspense, useContext, useEffect, useId, useRef, useState } from 'react'
 import { prove, requestProof } from '#contract/portal/identity'
 import { call, type Input, registerReauthPrompt } from './client.ts'
+import { InlineForm } from './form/InlineForm.tsx'
 import { useT } from './i18n.ts'
+import { CredentialField } from './portal/identity/CredentialField.tsx'
 import { useProofAction } from './portal/identity/useProofAction.ts'
 import { SessionContext } from './sessionContext.ts'
 import './proof.css'
@@ -38,8 +40,7 @@ function ReauthDialog({ hasPassword, hasCodes, end }: AuthMethods & { end: (prov
   const id = useId()
   useEffect(() => dialog.current?.showModal(), [])
 
-  async function submit(event: FormEvent) {
-    event.preventDefault()
+  async function submit() {
     if (method === 'code' && sent === undefined) {
       const { demoCode } = await codeRequest.run()
       setSent(demoCode === undefined ? t('shared.signIn.sent') : t('shared.signIn.demoCode', { code: demoCode }))
@@ -50,55 +51,37 @@ function ReauthDialog({ hasPassword, hasCodes, end }: AuthMethods & { end: (prov
     end(true)
   }
 
+  function switchMethod() {
+    setMethod(method === 'code' ? 'password' : 'code')
+    setSecret('')
+    setSent(undefined)
+  }
+
   const problem = verification.problem ?? codeRequest.problem
   const showsInput = method === 'password' || sent !== undefined
   return (
     <dialog ref={dialog} className="proof" aria-labelledby={`${id}-title`} onClose={() => end(false)}>
-      <form onSubmit={(event) => void submit(event).catch(() => {})} noValidate>
+      <InlineForm
+        noValidate
+        submitLabel={t(showsInput ? 'shared.proof.go' : 'shared.signIn.ask')}
+        cancel={{ label: t('shared.proof.leave'), onClick: () => end(false) }}
+        action={{ busy: codeRequest.busy || verification.busy, problem }}
+        ready={!showsInput || secret !== ''}
+        onSend={submit}
+        footer={
+          hasPassword &&
+          hasCodes && (
+            <button type="button" className="text" onClick={switchMethod}>
+              {t(method === 'code' ? 'shared.proof.byPassword' : 'shared.proof.byCode')}
+            </button>
+          )
+        }
+      >
         <h2 id={`${id}-title`}>{t('shared.proof.title')}</h2>
         <p>{t('shared.proof.text')}</p>
-        {showsInput && (
-          <>
-            <label htmlFor={id}>{t(method === 'code' ? 'shared.signIn.code' : 'shared.signIn.password')}</label>
-            <input
-              id={id}
-              type={method === 'code' ? 'text' : 'password'}
-              inputMode={method === 'code' ? 'numeric' : 'text'}
-              autoComplete={method === 'code' ? 'one-time-code' : 'current-password'}
-              maxLength={method === 'code' ? 10 : 200}
-              value={secret}
-              onChange={(event) => setSecret(event.target.value)}
-            />
-          </>
-        )}
+        {showsInput && <CredentialField method={method} value={secret} onChange={setSecret} />}
         {method === 'code' && sent !== undefined && <p role="status">{sent}</p>}
-        {problem && (
-          <p className="proof-problem" role="alert">
-            {problem.fields[0]?.message ?? problem.message}
-          </p>
-        )}
-        <div className="proof-acts">
-          <button type="submit" className="button" disabled={codeRequest.busy || verification.busy || (showsInput && secret === '')}>
-            {t(showsInput ? 'shared.proof.go' : 'shared.signIn.ask')}
-          </button>
-          <button type="button" className="button outline" onClick={() => end(false)}>
-            {t('shared.proof.leave')}
-          </button>
-        </div>
-        {hasPassword && hasCodes && (
-          <button
-            type="button"
-            className="text"
-            onClick={() => {
-              setMethod(method === 'code' ? 'password' : 'code')
-              setSecret('')
-              setSent(undefined)
-            }}
-          >
-            {t(method === 'code' ? 'shared.proof.byPassword' : 'shared.proof.byCode')}
-          </button>
-        )}
-      </form>
+      </InlineForm>
     </dialog>
   )
 }

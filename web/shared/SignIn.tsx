@@ -1,13 +1,15 @@
 /** The sign-in page of all three apps: phone number with an SMS code or a password. In demo mode it also lists one-tap demo users. */
-import { lazy, Suspense, useId, useState, type FormEvent, type ReactNode } from 'react'
+import { lazy, Suspense, useState, type ReactNode } from 'react'
 import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
 import { Logo } from './branding.tsx'
 import { Problem } from './client.ts'
 import { parsePhoneNumber } from './digits.ts'
 import { deviceId, isKiosk, loadLocal } from './device.ts'
 import { SiteFooter, SiteNotice } from './siteInfo.tsx'
+import { InlineField, InlineForm } from './form/InlineForm.tsx'
 import { addTranslations, useT } from './i18n.ts'
 import { LanguageSwitch } from './LanguageSwitch.tsx'
+import { CredentialField } from './portal/identity/CredentialField.tsx'
 import en from './portal/identity/i18n/signIn.en.json'
 import zh from './portal/identity/i18n/signIn.zh.json'
 import { setLargeText, useLargeText } from './appearance.ts'
@@ -98,8 +100,7 @@ export function SignIn({ face, ended = false, notice, onSignedIn }: SignInProps)
     await submitCredentials(number, await sendCode(number), 'code')
   }
 
-  function submit(event: FormEvent) {
-    event.preventDefault()
+  function submit() {
     void (sent === undefined && method === 'code' ? sendCode(phone) : submitCredentials(phone, secret, method)).catch((error: unknown) => {
       // A wrong ID suffix uses up the code, so the user must request a new one.
       if (idEnd !== '' && error instanceof Problem && error.code === 'SIGN_IN_REFUSED') setSent(undefined)
@@ -107,7 +108,56 @@ export function SignIn({ face, ended = false, notice, onSignedIn }: SignInProps)
   }
 
   const problem = signInAction.problem ?? codeRequest.problem
-  const ids = { phone: useId(), secret: useId(), idEnd: useId(), name: useId(), problem: useId() }
+  const busy = signInAction.busy || codeRequest.busy
+  const isCodeSent = sent !== undefined && method === 'code'
+  const otherWays = (
+    <>
+      {siteInfo?.zone === 'extranet' && !isKiosk && (
+        <Suspense>
+          <ExternalSignIn isDemo={siteInfo.items.length > 0} />
+        </Suspense>
+      )}
+      <div className="sign-in-other">
+        {hasCodes && (
+          <button
+            type="button"
+            className="text"
+            onClick={() => {
+              setMethod(method === 'code' ? 'password' : 'code')
+              setSecret('')
+              setSent(undefined)
+              signInAction.reset()
+            }}
+          >
+            {t(method === 'code' ? 'shared.signIn.byPassword' : 'shared.signIn.byCode')}
+          </button>
+        )}
+        {!isIntranet && (
+          <button type="button" className="text" onClick={() => setActivating(true)}>
+            {t('signIn.byActivation')}
+          </button>
+        )}
+        <LanguageSwitch className="text" />
+        {face === 'mobile' && (
+          <button type="button" className="text" aria-pressed={largeText} onClick={() => setLargeText(!largeText)}>
+            {t(largeText ? 'shared.signIn.usualText' : 'shared.signIn.largeText')}
+          </button>
+        )}
+      </div>
+      {face === 'mobile' && (
+        <a href="/snap" className="button outline wide">
+          {t('shared.signIn.snap')}
+        </a>
+      )}
+      {face === 'mobile' && (
+        <p className="sign-in-links">
+          <a href="/items">{t('shared.signIn.items')}</a>
+          <a href="/agencies">{t('shared.signIn.whoToAsk')}</a>
+          <a href="/follow">{t('shared.signIn.follow')}</a>
+        </p>
+      )}
+    </>
+  )
   return (
     <main className={`sign-in sign-in-${face}`}>
       <section>
@@ -138,128 +188,65 @@ export function SignIn({ face, ended = false, notice, onSignedIn }: SignInProps)
           <>
             <h1>{t('shared.signIn.title')}</h1>
             {ended && <p role="status">{t('shared.signIn.ended')}</p>}
-            <form onSubmit={submit} noValidate>
-              <label htmlFor={ids.phone}>{t('shared.signIn.phone')}</label>
-              <input
-                id={ids.phone}
+            <InlineForm
+              noValidate
+              submitLabel={t(sent === undefined && method === 'code' ? 'shared.signIn.ask' : 'shared.signIn.enter')}
+              action={{ busy, problem }}
+              onSend={submit}
+              renderError={(message) => (
+                <>
+                  {message}
+                  {/* Shown for every rejection, so that it does not reveal which numbers are registered. */}
+                  {problem?.code === 'SIGN_IN_REFUSED' && !isIntranet && <p className="sign-in-sent">{t('shared.signIn.notOpen')}</p>}
+                  {problem?.code === 'SIGN_IN_REFUSED' && siteInfo?.phoneKeys && <p className="sign-in-sent">{t('signIn.lostKey')}</p>}
+                </>
+              )}
+              footer={otherWays}
+            >
+              <InlineField
+                label={t('shared.signIn.phone')}
+                name="phone"
                 type="tel"
                 inputMode="numeric"
                 autoComplete="tel"
                 value={phone}
-                aria-invalid={problem?.of('body.phone') !== undefined}
-                aria-describedby={problem ? ids.problem : undefined}
-                onChange={(event) => {
-                  setPhone(parsePhoneNumber(event.target.value))
+                onChange={(typed) => {
+                  setPhone(parsePhoneNumber(typed))
                   setIdEnd('')
                   setSent(undefined)
                 }}
               />
-              {(sent !== undefined || method === 'password') && (
-                <>
-                  <label htmlFor={ids.secret}>{t(method === 'code' ? 'shared.signIn.code' : 'shared.signIn.password')}</label>
-                  <input
-                    id={ids.secret}
-                    type={method === 'code' ? 'text' : 'password'}
-                    inputMode={method === 'code' ? 'numeric' : 'text'}
-                    autoComplete={method === 'code' ? 'one-time-code' : 'current-password'}
-                    maxLength={method === 'code' ? 10 : 200}
-                    value={secret}
-                    onChange={(event) => setSecret(event.target.value)}
-                  />
-                </>
+              {(sent !== undefined || method === 'password') && <CredentialField method={method} value={secret} onChange={setSecret} />}
+              {isCodeSent && (idEnd !== '' || problem?.code === 'WHICH_MEMBER') && (
+                <InlineField
+                  label={t('shared.signIn.idEnd')}
+                  name="idEnd"
+                  maxLength={4}
+                  value={idEnd}
+                  onChange={(typed) => setIdEnd(typed.trim())}
+                />
               )}
-              {sent !== undefined && method === 'code' && (idEnd !== '' || problem?.code === 'WHICH_MEMBER') && (
-                <>
-                  <label htmlFor={ids.idEnd}>{t('shared.signIn.idEnd')}</label>
-                  <input
-                    id={ids.idEnd}
-                    autoComplete="off"
-                    maxLength={4}
-                    value={idEnd}
-                    aria-describedby={problem ? ids.problem : undefined}
-                    onChange={(event) => setIdEnd(event.target.value.trim())}
-                  />
-                </>
-              )}
-              {sent !== undefined && method === 'code' && (name !== '' || problem?.code === 'NEW_HERE') && (
-                <>
-                  <label htmlFor={ids.name}>{t('shared.signIn.name')}</label>
-                  <input
-                    id={ids.name}
-                    autoComplete="name"
-                    maxLength={60}
-                    value={name}
-                    aria-describedby={problem ? ids.problem : undefined}
-                    onChange={(event) => setName(event.target.value)}
-                  />
-                </>
+              {isCodeSent && (name !== '' || problem?.code === 'NEW_HERE') && (
+                <InlineField
+                  label={t('shared.signIn.name')}
+                  name="name"
+                  autoComplete="name"
+                  maxLength={60}
+                  value={name}
+                  onChange={setName}
+                />
               )}
               {method === 'password' && (
                 <p className="sign-in-sent">
                   {t(hasCodes ? 'shared.signIn.forgotten' : isIntranet ? 'shared.signIn.handedOut' : 'signIn.withoutSms')}
                 </p>
               )}
-              {sent !== undefined && method === 'code' && (
+              {isCodeSent && (
                 <p className="sign-in-sent" role="status">
                   {sent}
                 </p>
               )}
-              {problem && (
-                <p id={ids.problem} className="sign-in-problem" role="alert">
-                  {problem.fields[0]?.message ?? problem.message}
-                </p>
-              )}
-              {/* Shown for every rejection, so that it does not reveal which numbers are registered. */}
-              {problem?.code === 'SIGN_IN_REFUSED' && !isIntranet && <p className="sign-in-sent">{t('shared.signIn.notOpen')}</p>}
-              {problem?.code === 'SIGN_IN_REFUSED' && siteInfo?.phoneKeys && <p className="sign-in-sent">{t('signIn.lostKey')}</p>}
-              <button type="submit" className="button" disabled={signInAction.busy || codeRequest.busy}>
-                {t(sent === undefined && method === 'code' ? 'shared.signIn.ask' : 'shared.signIn.enter')}
-              </button>
-              {siteInfo?.zone === 'extranet' && !isKiosk && (
-                <Suspense>
-                  <ExternalSignIn isDemo={siteInfo.items.length > 0} />
-                </Suspense>
-              )}
-              <div className="sign-in-other">
-                {hasCodes && (
-                  <button
-                    type="button"
-                    className="text"
-                    onClick={() => {
-                      setMethod(method === 'code' ? 'password' : 'code')
-                      setSecret('')
-                      setSent(undefined)
-                      signInAction.reset()
-                    }}
-                  >
-                    {t(method === 'code' ? 'shared.signIn.byPassword' : 'shared.signIn.byCode')}
-                  </button>
-                )}
-                {!isIntranet && (
-                  <button type="button" className="text" onClick={() => setActivating(true)}>
-                    {t('signIn.byActivation')}
-                  </button>
-                )}
-                <LanguageSwitch className="text" />
-                {face === 'mobile' && (
-                  <button type="button" className="text" aria-pressed={largeText} onClick={() => setLargeText(!largeText)}>
-                    {t(largeText ? 'shared.signIn.usualText' : 'shared.signIn.largeText')}
-                  </button>
-                )}
-              </div>
-              {face === 'mobile' && (
-                <a href="/snap" className="button outline wide">
-                  {t('shared.signIn.snap')}
-                </a>
-              )}
-              {face === 'mobile' && (
-                <p className="sign-in-links">
-                  <a href="/items">{t('shared.signIn.items')}</a>
-                  <a href="/agencies">{t('shared.signIn.whoToAsk')}</a>
-                  <a href="/follow">{t('shared.signIn.follow')}</a>
-                </p>
-              )}
-            </form>
+            </InlineForm>
           </>
         )}
         {!isIntranet && (
@@ -273,12 +260,7 @@ export function SignIn({ face, ended = false, notice, onSignedIn }: SignInProps)
       </section>
       {siteInfo !== undefined && siteInfo.items.length > 0 && (
         <Suspense>
-          <DemoSignIn
-            people={siteInfo.items}
-            app={face}
-            busy={signInAction.busy || codeRequest.busy}
-            onChoose={(number) => void signInAsDemoUser(number).catch(() => {})}
-          />
+          <DemoSignIn people={siteInfo.items} app={face} busy={busy} onChoose={(number) => void signInAsDemoUser(number).catch(() => {})} />
         </Suspense>
       )}
     </main>

@@ -1,18 +1,9 @@
 /** A button and a form for one secret that show their own progress and errors. Their actions must throw only Problems. */
-import { type FormEvent, type InputHTMLAttributes, type ReactElement, type ReactNode, useEffect, useId, useRef, useState } from 'react'
-import type { Problem } from '../../../client.ts'
+import { type InputHTMLAttributes, type ReactElement, useEffect, useRef, useState } from 'react'
+import { InlineField, InlineForm } from '../../../form/InlineForm.tsx'
+import { ProblemMessage } from '../../../form/ProblemMessage.tsx'
 import { useProofAction } from '../useProofAction.ts'
 import './staff.css'
-
-function Refusal({ problem }: { problem: Problem | null }): ReactNode {
-  return (
-    problem && (
-      <p className="bad" role="alert">
-        {problem.fields[0]?.message ?? problem.message}
-      </p>
-    )
-  )
-}
 
 interface ActionButtonProps {
   label: string
@@ -32,7 +23,7 @@ export function ActionButton({ label, isSecondary = false, action }: ActionButto
       >
         {label}
       </button>
-      <Refusal problem={problem} />
+      <ProblemMessage problem={problem} />
     </>
   )
 }
@@ -56,43 +47,37 @@ interface SecretFormProps {
 }
 
 export function SecretForm({ kind, label, repeatLabel, initialValue = '', submitLabel, action }: SecretFormProps): ReactElement {
-  const id = useId()
   const input = useRef<HTMLInputElement>(null)
   const [value, setValue] = useState(initialValue)
   const [repeated, setRepeated] = useState('')
   const { run, busy, problem } = useProofAction((secret: string) => action(secret, repeated))
   useEffect(() => input.current?.focus({ preventScroll: true }), [])
 
-  function submit(event: FormEvent): void {
-    event.preventDefault()
-    // Apps show a code as "123 456", and Chinese keyboards may type full-width digits.
-    run(kind === 'digits' ? value.normalize('NFKC').replaceAll(/\s/g, '') : value).catch(() => input.current?.select())
-  }
-
+  // Apps show a code as "123 456", and Chinese keyboards may type full-width digits.
+  const submit = () => run(kind === 'digits' ? value.normalize('NFKC').replaceAll(/\s/g, '') : value).catch(() => input.current?.select())
   return (
-    <form className="secret-form" onSubmit={submit} noValidate>
-      <label htmlFor={id}>{label}</label>
-      <input
+    <InlineForm
+      className="secret-form"
+      noValidate
+      submitLabel={submitLabel}
+      action={{ busy, problem }}
+      ready={value !== ''}
+      onSend={submit}
+      // The field shows every error, because its name in the request depends on the action.
+      renderError={() => null}
+    >
+      <InlineField
         ref={input}
-        id={id}
+        label={label}
         autoCapitalize="off"
         spellCheck={false}
         maxLength={200}
         {...inputs[kind]}
-        aria-invalid={problem !== null}
+        error={problem?.fields[0]?.message ?? problem?.message}
         value={value}
-        onChange={(event) => setValue(event.target.value)}
+        onChange={setValue}
       />
-      {repeatLabel !== undefined && (
-        <>
-          <label htmlFor={`${id}-repeat`}>{repeatLabel}</label>
-          <input id={`${id}-repeat`} {...inputs[kind]} value={repeated} onChange={(event) => setRepeated(event.target.value)} />
-        </>
-      )}
-      <Refusal problem={problem} />
-      <button type="submit" className="button" disabled={busy || value === ''}>
-        {submitLabel}
-      </button>
-    </form>
+      {repeatLabel !== undefined && <InlineField label={repeatLabel} {...inputs[kind]} value={repeated} onChange={setRepeated} />}
+    </InlineForm>
   )
 }
