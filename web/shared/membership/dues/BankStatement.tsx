@@ -5,10 +5,11 @@ import type { ReturnsOf } from '#contract/operation'
 import { calculatePaymentDue } from '#rules'
 import { call } from '../../client.ts'
 import { formatDate } from '../../dates.ts'
+import { ProblemMessage } from '../../form/ProblemMessage.tsx'
 import { useLanguage, useT } from '../../i18n.ts'
 import { useAsyncAction } from '../../query.ts'
 import { type LedgerProps, payerName } from './ledger.ts'
-import { DuesErrorMessage, DuesField, DuesForm } from './parts.tsx'
+import { DuesField, DuesForm } from './parts.tsx'
 import { type Correction, StatementLeftOut } from './StatementLeftOut.tsx'
 import { months, useWhen, yuan } from './translations.ts'
 
@@ -72,7 +73,7 @@ export function BankStatement({ book, organisationId }: LedgerProps): ReactEleme
         />
       </label>
       <p className="quiet">{t(reading.busy ? 'dues.statement.reading' : 'dues.statement.hint')}</p>
-      <DuesErrorMessage problem={reading.problem} />
+      <ProblemMessage problem={reading.problem} />
       {result !== undefined && (
         <div className="inset" role="status">
           <p className="ok">{t('dues.statement.booked', { count: result.booked.length })}</p>
@@ -93,6 +94,7 @@ export function BankStatement({ book, organisationId }: LedgerProps): ReactEleme
         <DuesForm
           act={t('dues.statement.book', { count: items.length, amount: yuan(items.reduce((sum, { fen }) => sum + fen, 0)) })}
           ready={items.length > 0}
+          draftName={`statement.${organisationId}`}
           send={async (field) => {
             setResult(await call(bookStatement, { params, body: { items, reason: field('reason') || undefined } }))
             await match(loaded.file, loaded.corrections, unticked)

@@ -26,7 +26,7 @@ export function CollectDuesForm({ book, organisationId, gatheringId }: LedgerPro
   const isViaBearer = chosen.length === 1 && bearer !== ''
 
   async function send(field: (name: string) => string, batchId: string) {
-    const brought = bearer === byRelative ? { relative: field('relative') } : { memberId: bearer }
+    const brought = bearer === byRelative ? { relative: field('through.relative') } : { memberId: bearer }
     const body = {
       items: chosen.map(({ payer: { memberId }, fen }) => ({ memberId, until, fen })),
       way: field('way') as 'CASH',
@@ -56,6 +56,7 @@ export function CollectDuesForm({ book, organisationId, gatheringId }: LedgerPro
         <DuesForm
           act={chosen.length === 0 ? t('dues.collect.tick') : t('dues.collect.take', { count: chosen.length, amount: formatTotal(chosen) })}
           ready={chosen.length > 0}
+          draftName={`collect.${organisationId}`}
           send={send}
         >
           <ul className="dues-lines">
@@ -111,7 +112,7 @@ export function CollectDuesForm({ book, organisationId, gatheringId }: LedgerPro
                   ]}
                 />
               )}
-              {isViaBearer && bearer === byRelative && <DuesField label={t('dues.collect.relativeName')} name="relative" />}
+              {isViaBearer && bearer === byRelative && <DuesField label={t('dues.collect.relativeName')} name="through.relative" />}
               {isViaBearer && (
                 <label className="dues-line">
                   <input type="checkbox" required />

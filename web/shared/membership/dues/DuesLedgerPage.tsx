@@ -21,7 +21,6 @@ import { IncomingPrepayments, Prepayments } from './Prepayments.tsx'
 import { EntryActions, LedgerFunds, createEntrySubmitter } from './LedgerFunds.tsx'
 import { DuesField, CollapsibleForm, DuesForm, DuesDownloadButton, Collapsible } from './parts.tsx'
 import { months, paidWords, thisMonth, useWhen } from './translations.ts'
-import { EditConflict } from '../../form/EditConflict.tsx'
 import { useFormValues } from '../../questions.ts'
 
 export function DuesLedgerPage({ organisationId }: { organisationId: string }) {
@@ -136,11 +135,7 @@ function ClerksForm({ book: { officers, day, clerksVersion }, organisationId, on
       act={t('dues.clerks.act')}
       send={() => call(putClerks, { params: { organisationId }, body: { ...value, day: Number(value.day) } })}
       onDone={onDone}
-      renderError={(problem, message) => (
-        <EditConflict edit={edit} labels={labels} problem={problem}>
-          {message}
-        </EditConflict>
-      )}
+      conflict={{ edit, labels }}
     >
       <fieldset className="dues-lines">
         <legend>{t('dues.clerks.who')}</legend>
@@ -151,7 +146,7 @@ function ClerksForm({ book: { officers, day, clerksVersion }, organisationId, on
           </label>
         ))}
       </fieldset>
-      <DuesField label={labels.day} type="digits" value={value.day} onChange={(next) => change({ day: next })} />
+      <DuesField label={labels.day} name="day" type="digits" value={value.day} onChange={(next) => change({ day: next })} />
     </DuesForm>
   )
 }

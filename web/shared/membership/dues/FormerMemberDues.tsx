@@ -56,8 +56,13 @@ function FormerPaymentForm(props: {
   }
 
   return (
-    <DuesForm act={t('dues.former.record', { amount: yuan(fen) })} send={send} onDone={onDone}>
-      <DuesField label={t('dues.collect.on')} type="date" value={on} onChange={setOn} />
+    <DuesForm
+      act={t('dues.former.record', { amount: yuan(fen) })}
+      draftName={`formerPayment.${payer.memberId}`}
+      send={send}
+      onDone={onDone}
+    >
+      <DuesField label={t('dues.collect.on')} name="on" type="date" value={on} onChange={setOn} />
       <DuesField label={t('dues.collect.until')} value={until} onChange={setUntil} options={open.map((month) => [month, months(month)])} />
       <DuesField
         label={t('dues.collect.way')}

@@ -5,6 +5,7 @@ import { formatFenAsYuan, parseYuanToFen } from '#rules'
 import { call } from '../../client.ts'
 import { formatDate } from '../../dates.ts'
 import { useLanguage, useT } from '../../i18n.ts'
+import { useFormValues } from '../../questions.ts'
 import { type Account, GapStatus } from './Account.tsx'
 import { type LedgerProps, monthOptions, payerName } from './ledger.ts'
 import { Collapsible, DuesField, DuesForm } from './parts.tsx'
@@ -44,6 +45,7 @@ export function OpenGaps({ book, organisationId }: LedgerProps) {
       <DuesForm
         act={t(isSettled ? 'dues.gap.settleAct' : 'dues.gap.chargeAct', { count: items.length })}
         ready={items.length > 0}
+        draftName={`gaps.${organisationId}`}
         send={(field) => call(putGapDecisions, { params: { organisationId }, body: { items, reason: field('reason') || undefined } })}
         onDone={() => setTicked([])}
       >
@@ -88,7 +90,7 @@ export function GapDecision({ account, organisationId }: { account: Pick<Account
   if (gap === undefined) return null
   return (
     <Collapsible title={t('dues.gap.change')}>
-      {(close) => <GapForm key={gap.version} gap={gap} memberId={memberId} organisationId={organisationId} onDone={close} />}
+      {(close) => <GapForm gap={gap} memberId={memberId} organisationId={organisationId} onDone={close} />}
     </Collapsible>
   )
 }
@@ -115,29 +117,41 @@ export function FormerMemberGaps({ book: { formerGaps = [] }, organisationId }: 
 
 function GapForm({ gap, memberId, organisationId, onDone }: { gap: Gap; memberId: string; organisationId: string; onDone: () => void }) {
   const t = useT()
-  const { from, until, decision, version } = gap
-  const [settledUntil, setSettledUntil] = useState(decision?.settledUntil ?? '')
+  const { from, until, decision } = gap
+  const edit = useFormValues({
+    settledUntil: decision?.settledUntil ?? '',
+    monthly: decision?.monthly ? formatFenAsYuan(decision.monthly) : '',
+    version: gap.version,
+  })
+  const { settledUntil, monthly, version } = edit.value
+  const labels = {
+    settledUntil: { label: t('dues.gap.settledUntil'), format: (month: string) => (month ? months(month) : t('dues.gap.noneSettled')) },
+    monthly: t('dues.gap.monthly'),
+  }
   const send = (field: (name: string) => string) => {
-    const item = { memberId, settledUntil: settledUntil || null, monthly: parseYuanToFen(field('monthly')) ?? null, version }
+    const charged = settledUntil === until ? undefined : parseYuanToFen(monthly.trim())
+    const item = { memberId, settledUntil: settledUntil || null, monthly: charged ?? null, version }
     return call(putGapDecisions, { params: { organisationId }, body: { items: [item], reason: field('reason') || undefined } })
   }
   return (
-    <DuesForm act={t('dues.write')} send={send} onDone={onDone}>
+    <DuesForm act={t('dues.write')} draftName={`gap.${memberId}`} conflict={{ edit, labels }} send={send} onDone={onDone}>
       <DuesField
-        label={t('dues.gap.settledUntil')}
+        label={labels.settledUntil.label}
+        name="items.0.settledUntil"
         optional
         value={settledUntil}
-        onChange={setSettledUntil}
+        onChange={(month) => edit.change({ settledUntil: month })}
         options={[['', t('dues.gap.noneSettled')], ...monthOptions(from, until)]}
       />
       {settledUntil !== '' && <DuesField label={t('dues.gap.reason')} name="reason" value={decision?.reason ?? ''} />}
       {settledUntil !== until && (
         <DuesField
-          label={t('dues.gap.monthly')}
-          name="monthly"
+          label={labels.monthly}
+          name="items.0.monthly"
           type="money"
           optional
-          value={decision?.monthly ? formatFenAsYuan(decision.monthly) : ''}
+          value={monthly}
+          onChange={(amount) => edit.change({ monthly: amount })}
         />
       )}
     </DuesForm>

@@ -9,7 +9,6 @@ import { LedgerEntries, type Entry } from './Account.tsx'
 import type { Ledger, LedgerProps } from './ledger.ts'
 import { DuesField, CollapsibleForm, DuesForm, DuesDownloadButton, Collapsible } from './parts.tsx'
 import { yuan } from './translations.ts'
-import { EditConflict } from '../../form/EditConflict.tsx'
 import { useFormValues } from '../../questions.ts'
 
 type FieldReader = (name: string) => string
@@ -28,6 +27,7 @@ export function EntryActions({ entry, organisationId, isOurs = true }: { entry: 
       {isOurs && reverses === null && !reversed && way !== 'ONLINE' && (
         <CollapsibleForm
           title={t('dues.money.mistaken')}
+          draftName={`reversal.${entryId}`}
           act={t('dues.money.reverse')}
           send={createEntrySubmitter(organisationId, (_fen, field) => ({ kind: 'REVERSAL', entryId, note: field('note') }))}
         >
@@ -85,16 +85,21 @@ export function LedgerFunds({ book, organisationId }: LedgerProps) {
         {below.length > 0 && (
           <CollapsibleForm
             title={t('dues.money.allot')}
+            draftName={`allot.${organisationId}`}
             act={t('dues.write')}
             send={createEntrySubmitter(organisationId, (fen, field) => ({
               kind: 'USED',
               use: 'ALLOTMENT',
-              toId: field('to'),
+              toId: field('toId'),
               fen,
               note: field('note'),
             }))}
           >
-            <DuesField label={t('dues.money.toWhom')} name="to" options={[['', ''], ...below.map(({ id, name }) => [id, name] as const)]} />
+            <DuesField
+              label={t('dues.money.toWhom')}
+              name="toId"
+              options={[['', ''], ...below.map(({ id, name }) => [id, name] as const)]}
+            />
             {amount}
             <DuesField label={t('dues.money.forWhat')} name="note" />
           </CollapsibleForm>
@@ -102,6 +107,7 @@ export function LedgerFunds({ book, organisationId }: LedgerProps) {
         {superior.isCentre && (
           <CollapsibleForm
             title={t('dues.money.allotted')}
+            draftName={`allotted.${organisationId}`}
             act={t('dues.write')}
             send={createEntrySubmitter(organisationId, (fen, field) => ({ kind: 'ALLOTTED', fen, note: field('note') }))}
           >
@@ -111,6 +117,7 @@ export function LedgerFunds({ book, organisationId }: LedgerProps) {
         )}
         <CollapsibleForm
           title={t('dues.money.used')}
+          draftName={`used.${organisationId}`}
           act={t('dues.write')}
           send={createEntrySubmitter(organisationId, (fen, field) => ({
             kind: 'USED',
@@ -130,6 +137,7 @@ export function LedgerFunds({ book, organisationId }: LedgerProps) {
         {!entries.some(({ kind, reverses, reversed }) => kind === 'CARRIED' && reverses === null && !reversed) && (
           <CollapsibleForm
             title={t(collects ? 'dues.money.carriedByBranch' : 'dues.money.carried')}
+            draftName={`carried.${organisationId}`}
             act={t('dues.write')}
             send={createEntrySubmitter(organisationId, (fen, field) => ({ kind: 'CARRIED', fen, note: field('note') }))}
           >
@@ -199,15 +207,11 @@ function BankAccountForm({ book: { account, accountVersion }, organisationId, on
       act={t('dues.write')}
       send={() => call(putBankAccount, { params: { organisationId }, body: { ...value, number: value.number.replaceAll(/\s/g, '') } })}
       onDone={onDone}
-      renderError={(problem, message) => (
-        <EditConflict edit={edit} labels={labels} problem={problem}>
-          {message}
-        </EditConflict>
-      )}
+      conflict={{ edit, labels }}
     >
-      <DuesField label={labels.name} value={value.name} onChange={(name) => change({ name })} />
-      <DuesField label={labels.bank} value={value.bank} onChange={(bank) => change({ bank })} />
-      <DuesField label={labels.number} type="digits" value={value.number} onChange={(number) => change({ number })} />
+      <DuesField label={labels.name} name="name" value={value.name} onChange={(name) => change({ name })} />
+      <DuesField label={labels.bank} name="bank" value={value.bank} onChange={(bank) => change({ bank })} />
+      <DuesField label={labels.number} name="number" type="digits" value={value.number} onChange={(number) => change({ number })} />
     </DuesForm>
   )
 }
@@ -254,6 +258,7 @@ function Remittances(props: { rows: Ledger['remitted']; organisationId: string; 
                   />
                   <CollapsibleForm
                     title={t('dues.money.differs')}
+                    draftName={`received.${id}`}
                     act={t('dues.write')}
                     send={createEntrySubmitter(organisationId, (found, field) => ({
                       kind: 'RECEIVED',

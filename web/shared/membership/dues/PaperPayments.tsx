@@ -1,8 +1,8 @@
 /** Months that the platform asks for although the member has paid them on paper (线下已交), usually in a branch without a ledger. */
-import { useState } from 'react'
 import { putPaperPayment } from '#contract/membership/dues'
 import { call } from '../../client.ts'
 import { useT } from '../../i18n.ts'
+import { useFormValues } from '../../questions.ts'
 import type { Account } from './Account.tsx'
 import { type LedgerProps, monthOptions, payerName } from './ledger.ts'
 import { Collapsible, DuesField, DuesForm } from './parts.tsx'
@@ -49,7 +49,7 @@ export function PaperPayment(props: PaperPaymentProps) {
   if (listOpenMonths(account).length === 0) return null
   return (
     <Collapsible title={t('dues.paper.change')} defaultOpen={account.uncheckedMonths !== undefined}>
-      {(close) => <PaperPaymentForm key={account.paperPayment?.version} {...props} onDone={close} />}
+      {(close) => <PaperPaymentForm {...props} onDone={close} />}
     </Collapsible>
   )
 }
@@ -57,22 +57,27 @@ export function PaperPayment(props: PaperPaymentProps) {
 function PaperPaymentForm({ account, organisationId, onDone }: PaperPaymentProps & { onDone: () => void }) {
   const t = useT()
   const { memberId, paperPayment, uncheckedMonths } = account
-  const [settledUntil, setSettledUntil] = useState(paperPayment?.settledUntil ?? '')
+  const edit = useFormValues({ settledUntil: paperPayment?.settledUntil ?? '', version: paperPayment?.version ?? 0 })
+  const { settledUntil, version } = edit.value
+  const labels = {
+    settledUntil: { label: t('dues.paper.settledUntil'), format: (month: string) => (month ? months(month) : t('dues.paper.none')) },
+  }
   const openMonths = listOpenMonths(account)
   const [first = '', last = ''] = [openMonths[0], openMonths.at(-1)]
   const send = (field: (name: string) => string) => {
-    const body = { settledUntil: settledUntil || null, reason: field('reason') || undefined, version: paperPayment?.version ?? 0 }
+    const body = { settledUntil: settledUntil || null, reason: field('reason') || undefined, version }
     return call(putPaperPayment, { params: { organisationId, memberId }, body })
   }
   const isUnchanged = settledUntil === paperPayment?.settledUntil
   return (
-    <DuesForm act={t('dues.write')} send={send} onDone={onDone}>
+    <DuesForm act={t('dues.write')} draftName={`paperPayment.${memberId}`} conflict={{ edit, labels }} send={send} onDone={onDone}>
       {uncheckedMonths && <p className="wait">{t('dues.paper.check', { months: months(uncheckedMonths.from, uncheckedMonths.until) })}</p>}
       <DuesField
-        label={t('dues.paper.settledUntil')}
+        label={labels.settledUntil.label}
+        name="settledUntil"
         optional
         value={settledUntil}
-        onChange={setSettledUntil}
+        onChange={(month) => edit.change({ settledUntil: month })}
         options={[['', t('dues.paper.none')], ...monthOptions(first, last)]}
       />
       {settledUntil !== '' && (

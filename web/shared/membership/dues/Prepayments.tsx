@@ -23,6 +23,7 @@ export function Prepayments({ book: { prepayments = [] }, organisationId }: Ledg
           key={memberId}
           title={t('dues.prepaid.name', { name, months: formatSpan(parts), amount: yuan(fen) })}
           act={t('dues.prepaid.record', { amount: yuan(fen) })}
+          draftName={`prepayment.${memberId}`}
           send={createEntrySubmitter(organisationId, (_fen, field) => ({
             kind: field('outcome') === 'PASS_ON' ? 'PREPAYMENT_PASSED_ON' : 'PREPAYMENT_RETURNED',
             memberId,

@@ -50,6 +50,7 @@ export function Reconciliation({ organisationId }: { organisationId: string }): 
           <DuesForm
             act={t('dues.reconcile.resolve')}
             ready={ids.length > 0}
+            draftName={`differences.${organisationId}`}
             send={(field) => call(resolveDifferences, { params, body: { ids, note: field('note') } })}
             onDone={() => setIds([])}
           >

@@ -90,6 +90,7 @@ export function Refunds({ organisationId, differences, refunds }: RefundsProps):
         <CollapsibleForm
           key={id}
           title={t('dues.refund.unbooked', { amount: yuan(fen), reference: reference.slice(-6) })}
+          draftName={`refund.${reference}`}
           act={t('dues.refund.act')}
           send={(field) => send(reference, fen, field('reason'))}
         >
@@ -101,6 +102,7 @@ export function Refunds({ organisationId, differences, refunds }: RefundsProps):
           title={t('dues.refund.request')}
           defaultOpen={draft !== undefined}
           act={t('dues.refund.check')}
+          draftName={`refund.${organisationId}`}
           send={(field) => preview(field('transactionId'), parseYuanToFen(field('fen')) ?? 0, field('reason'))}
         >
           <p className="quiet">{t('dues.refund.hint')}</p>

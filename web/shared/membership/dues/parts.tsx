@@ -1,69 +1,42 @@
 /** Form components for the dues pages in both apps. */
-import { type ReactNode, useState } from 'react'
+import { createContext, type ReactNode, useContext, useRef, useState } from 'react'
 import type { Operation } from '#contract/operation'
-import { callForFile, type Input, type Problem } from '../../client.ts'
+import { callForFile, type Input } from '../../client.ts'
 import { newId } from '../../device.ts'
+import { type ConflictLabels, EditConflict } from '../../form/EditConflict.tsx'
+import { InlineField, type InlineFieldProps, InlineForm } from '../../form/InlineForm.tsx'
+import { ProblemMessage } from '../../form/ProblemMessage.tsx'
+import { useAccountDraft } from '../../form/useAccountDraft.ts'
 import { useT } from '../../i18n.ts'
 import { useAsyncAction } from '../../query.ts'
+import type { Edit } from '../../questions.ts'
 import { useFileDownload } from '../../download.ts'
 
-export function DuesErrorMessage({ problem }: { problem: Problem | null }) {
-  if (problem === null) return null
-  const isWaiting = problem.code === 'AGREEMENT_NEEDED'
-  return (
-    <p className={isWaiting ? 'wait' : 'bad'} role={isWaiting ? 'status' : 'alert'}>
-      {problem.fields[0]?.message ?? problem.message}
-    </p>
-  )
-}
+/** The fields of free text. A form keeps only these as a draft, so that no amount is booked from an old one. */
+const draftedFields: ReadonlySet<string> = new Set(['reason', 'note'])
 
-interface DuesFieldProps {
-  label: string
-  /** The name of an uncontrolled field. For a controlled field, pass `onChange` instead. */
-  name?: string
+const DraftContext = createContext<Partial<Record<string, string>>>({})
+
+interface DuesFieldProps extends Pick<InlineFieldProps, 'label' | 'name' | 'options' | 'takesFocus' | 'onChange'> {
+  /** Without `onChange`, this is the initial value, and `send` reads the field by its name. */
   value?: string
-  onChange?: (value: string) => void
-  options?: readonly (readonly [value: string, words: string])[]
   type?: 'money' | 'digits' | 'date'
   optional?: boolean
-  /** Takes the focus when it appears, because the button that led here is gone. */
-  takesFocus?: boolean
 }
 
-export function DuesField({ label, name, value, onChange, options, type, optional = false, takesFocus = false }: DuesFieldProps) {
+export function DuesField({ value, type, optional = false, ...field }: DuesFieldProps) {
   const t = useT()
-  const control = {
-    name,
-    required: !optional,
-    autoFocus: takesFocus,
-    ...(onChange === undefined
-      ? { defaultValue: value }
-      : { value, onChange: ({ target }: { target: { value: string } }) => onChange(target.value) }),
-  }
+  const drafted = useContext(DraftContext)[field.name ?? '']
   const kinds = {
     money: { inputMode: 'decimal', pattern: String.raw`\s*\p{Nd}{1,8}([.\u3002\uFF0E]\p{Nd}{0,2})?\s*`, title: t('dues.amountIs') },
     digits: { inputMode: 'numeric' },
     date: { type: 'date' },
   } as const
-  return (
-    <label className="dues-ask">
-      <span>{label}</span>
-      {options === undefined ? (
-        <input {...control} {...(type && kinds[type])} autoComplete="off" />
-      ) : (
-        <select {...control}>
-          {options.map(([each, words]) => (
-            <option key={each} value={each}>
-              {words}
-            </option>
-          ))}
-        </select>
-      )}
-    </label>
-  )
+  const content = field.onChange === undefined ? { defaultValue: drafted ?? value } : { value }
+  return <InlineField className="dues-ask" required={!optional} {...field} {...content} {...(type && kinds[type])} />
 }
 
-interface DuesFormProps {
+interface DuesFormProps<Value> {
   act: string
   ready?: boolean
   /**
@@ -72,33 +45,51 @@ interface DuesFormProps {
    */
   send: (field: (name: string) => string, id: string) => Promise<unknown>
   onDone?: () => void
-  /** Wraps the error message, to show a conflict with another user's edit in its place. */
-  renderError?: (problem: Problem | null, message: ReactNode) => ReactNode
+  /** Keeps the reason or note as a draft under this name. */
+  draftName?: string
+  /** For a record with a version: shows a conflict with another user's edit in place of the error. */
+  conflict?: { edit: Edit<Value>; labels: ConflictLabels<Value> }
   children?: ReactNode
 }
 
-/** A form with a submit button labelled `act`. */
-export function DuesForm({ act, ready = true, send, onDone, renderError = (_problem, message) => message, children }: DuesFormProps) {
+/** An `InlineForm` that runs its own request and then starts empty, because a dues page has many small forms. */
+export function DuesForm<Value extends object>({ act, ready, send, onDone, draftName, conflict, children }: DuesFormProps<Value>) {
+  const form = useRef<HTMLFormElement>(null)
   const [id, setId] = useState(newId)
-  const { run, busy, problem } = useAsyncAction((fields: FormData) => send((name) => (fields.get(name) as string | null)?.trim() ?? '', id))
-  const resetForm = () => {
+  const draft = useAccountDraft<Record<string, string>>(`dues.${draftName ?? ''}`, {})
+  const action = useAsyncAction(async (fields: FormData) => {
+    await send((name) => (fields.get(name) as string | null)?.trim() ?? '', id)
+    draft.clear()
+  })
+  async function submit(): Promise<void> {
+    await action.run(new FormData(form.current ?? undefined))
     setId(newId())
     onDone?.()
   }
+  function keepDraft({ name, value }: HTMLInputElement): void {
+    if (draftName !== undefined && draftedFields.has(name)) draft.change({ [name]: value })
+  }
   return (
-    <form
+    <InlineForm
       key={id}
-      onSubmit={(event) => {
-        event.preventDefault()
-        run(new FormData(event.currentTarget)).then(resetForm, () => {})
-      }}
+      ref={form}
+      submitLabel={act}
+      action={action}
+      ready={ready}
+      onSend={submit}
+      onChange={({ target }) => target instanceof HTMLInputElement && keepDraft(target)}
+      renderError={(message) =>
+        conflict === undefined ? (
+          message
+        ) : (
+          <EditConflict {...conflict} problem={action.problem}>
+            {message}
+          </EditConflict>
+        )
+      }
     >
-      {children}
-      {renderError(problem, <DuesErrorMessage problem={problem} />)}
-      <button type="submit" className="button" disabled={busy || !ready}>
-        {act}
-      </button>
-    </form>
+      <DraftContext value={draft.value}>{children}</DraftContext>
+    </InlineForm>
   )
 }
 
@@ -119,7 +110,7 @@ export function Collapsible({ title, defaultOpen = false, children }: Collapsibl
 }
 
 /** A collapsed form for rare actions. It renders its fields when opened and closes after a successful submit. */
-export function CollapsibleForm({ title, defaultOpen = false, ...sending }: DuesFormProps & CollapsibleProps) {
+export function CollapsibleForm({ title, defaultOpen = false, ...sending }: DuesFormProps<object> & CollapsibleProps) {
   return (
     <Collapsible title={title} defaultOpen={defaultOpen}>
       {(close) => <DuesForm {...sending} onDone={close} />}
@@ -140,7 +131,7 @@ export function DuesDownloadButton<O extends Operation>(props: { words: string; 
         {words}
         <span className="unseen">{of}</span>
       </button>
-      <DuesErrorMessage problem={problem} />
+      <ProblemMessage problem={problem} />
     </>
   )
 }

@@ -6,8 +6,9 @@ import { useState } from 'react'
 import { electedOffices, exclusionReasons, nameOffice } from '#contract/membership/elections'
 import { minCandidates, type Slate, validateSlate, type RuleContext } from '#rules'
 import { dayOf } from '../../dates.ts'
+import { InlineField } from '../../form/InlineForm.tsx'
 import { useT } from '../../i18n.ts'
-import { ElectionForm, LabelledInput, SingleSelect, type SubmitProps, ChipMultiSelect, CalculationNotes } from './controls.tsx'
+import { ElectionForm, SingleSelect, type SubmitProps, ChipMultiSelect, CalculationNotes } from './controls.tsx'
 import { called, type Election } from './translations.ts'
 
 export function NominationForm({ election, when, sending }: { election: Election; when: RuleContext; sending: SubmitProps }) {
@@ -122,7 +123,7 @@ export function CandidateApprovalForm({ election, sending }: { election: Electio
           onChange={setExcluded}
         />
       )}
-      <LabelledInput label={t('elections.consent.on')} type="date" value={on} onChange={setOn} />
+      <InlineField label={t('elections.consent.on')} name="answers.consent.on" required type="date" value={on} onChange={setOn} />
       <CalculationNotes sums={obstacles} isBad />
     </ElectionForm>
   )

@@ -1,9 +1,11 @@
 /** The steps that only a congress has: allocating its seats, removing a delegate, and the credentials review. */
-import { type ReactElement, useState } from 'react'
+import { type ReactElement, useId, useState } from 'react'
 import { addDays, countAllocatable, proposeAllocation, validateAllocation } from '#rules'
 import { dayOf } from '../../dates.ts'
+import { InlineField } from '../../form/InlineForm.tsx'
+import { useAccountDraft } from '../../form/useAccountDraft.ts'
 import { useT } from '../../i18n.ts'
-import { CalculationNotes, ChipMultiSelect, CountInput, ElectionForm, LabelledInput, SingleSelect, type SubmitProps } from './controls.tsx'
+import { CalculationNotes, ChipMultiSelect, CountInput, ElectionForm, SingleSelect, type SubmitProps } from './controls.tsx'
 import type { Congress, Election } from './translations.ts'
 
 interface CongressFormProps {
@@ -19,6 +21,7 @@ const defaultDaysToElect = 45
 export function AllocationForm({ congress, sending, meetOn }: CongressFormProps & { meetOn: string }): ReactElement {
   const t = useT()
   const { approved, units } = congress
+  const notesId = useId()
   const [typed, setTyped] = useState<Record<string, string>>({})
   const [electBy, setElectBy] = useState(() => {
     const today = dayOf(new Date())
@@ -52,7 +55,7 @@ export function AllocationForm({ congress, sending, meetOn }: CongressFormProps 
               of={name}
               required
               value={typed[id] ?? `${allocated}`}
-              isWrong={allocated < least || allocated > most}
+              errorId={allocated < least || allocated > most ? notesId : undefined}
               onChange={(text) => setTyped({ ...typed, [id]: text })}
             />
           </div>
@@ -61,27 +64,50 @@ export function AllocationForm({ congress, sending, meetOn }: CongressFormProps 
       <p>
         <b>{t('elections.allocation.total', { total, wanted: countAllocatable(approved, units) })}</b>
       </p>
-      <CalculationNotes sums={[fault]} isBad />
-      <LabelledInput label={t('elections.allocation.electBy')} type="date" value={electBy} onChange={setElectBy} />
+      <CalculationNotes id={notesId} sums={[fault]} isBad />
+      <InlineField
+        label={t('elections.allocation.electBy')}
+        name="answers.allocation.electBy"
+        required
+        type="date"
+        value={electBy}
+        onChange={setElectBy}
+      />
     </ElectionForm>
   )
 }
 
-export function RemovalForm({ election: { names }, congress: { units }, sending }: CongressFormProps): ReactElement {
+export function RemovalForm({
+  election: { names },
+  congress: { units },
+  sending,
+  draftName,
+}: CongressFormProps & { draftName: string }): ReactElement {
   const t = useT()
-  const [memberId, setMemberId] = useState('')
-  const [removalReason, setRemovalReason] = useState('')
+  const draft = useAccountDraft(draftName, { memberId: '', removalReason: '' })
+  const { memberId, removalReason } = draft.value
   return (
-    <ElectionForm {...sending} answers={{ removal: { memberId }, removalReason }}>
+    <ElectionForm
+      {...sending}
+      answers={{ removal: { memberId }, removalReason }}
+      send={(answers) => sending.send(answers).then(() => draft.clear())}
+    >
       <SingleSelect
         label={t('elections.removal.who')}
         required
         ids={units.flatMap(({ delegates }) => delegates)}
         names={Object.fromEntries(units.flatMap(({ name, delegates }) => delegates.map((id) => [id, `${names[id]} · ${name}`])))}
         chosen={memberId}
-        onChange={setMemberId}
+        name="answers.removal"
+        onChange={(id) => draft.change({ memberId: id })}
       />
-      <LabelledInput label={t('elections.request.reason')} value={removalReason} onChange={setRemovalReason} />
+      <InlineField
+        label={t('elections.request.reason')}
+        name="answers.removalReason"
+        required
+        value={removalReason}
+        onChange={(text) => draft.change({ removalReason: text })}
+      />
       <p className="quiet">{t('elections.removal.then')}</p>
     </ElectionForm>
   )
@@ -102,7 +128,7 @@ export function CredentialsForm({
     <ElectionForm {...sending} answers={isComplete ? { credentials: { on, reviewers, presidium } } : null}>
       <p>{t('elections.congress.seated', { approved, seated: seated.length })}</p>
       <CalculationNotes sums={obstacles} isBad />
-      <LabelledInput label={t('elections.credentials.on')} type="date" value={on} onChange={setOn} />
+      <InlineField label={t('elections.credentials.on')} name="answers.credentials.on" required type="date" value={on} onChange={setOn} />
       <ChipMultiSelect
         label={t('elections.credentials.reviewers')}
         ids={day.electable}

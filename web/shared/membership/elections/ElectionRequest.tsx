@@ -15,10 +15,12 @@ import {
 } from '#rules'
 import { dayOf } from '../../dates.ts'
 import { newId } from '../../device.ts'
+import { InlineField } from '../../form/InlineForm.tsx'
+import { useAccountDraft } from '../../form/useAccountDraft.ts'
 import { dynamicKey, useLocalize, useT } from '../../i18n.ts'
 import { useAction, useOperation } from '../../query.ts'
 import { Failed, Loading } from '../../states.tsx'
-import { CountInput, ElectionForm, LabelledInput, ChipMultiSelect, CalculationNotes } from './controls.tsx'
+import { CountInput, ElectionForm, ChipMultiSelect, CalculationNotes } from './controls.tsx'
 import './translations.ts'
 
 interface RequestProps {
@@ -56,17 +58,18 @@ function RequestForm({ organisationId, outlook }: { organisationId: string; outl
   const [typed, setTyped] = useState({
     meetOn: ruleContext.on < end && end < defaultDay ? end : defaultDay,
     until: '',
-    reason: '',
     delegates: `${checkCongressSize(0, ruleContext).usual}`,
     dispersed: false,
     seats: seatsFor(what),
     deputy: what === 'TERM' && led.deputy,
   })
   const [isCongressChosen, setCongressChosen] = useState(false)
+  const draft = useAccountDraft(`electionRequest.${organisationId}`, { reason: '' })
+  const { reason } = draft.value
   const [caseId] = useState(newId)
   const { run, busy, problem } = useAction(openCase)
   const change = (more: Partial<typeof typed>) => setTyped({ ...typed, ...more })
-  const { meetOn, until, reason, deputy, dispersed } = typed
+  const { meetOn, until, deputy, dispersed } = typed
   const seats = Number(typed.seats)
   const isExtension = what === 'EXTENSION'
   const mayHoldCongress = congress !== null && !isExtension && seats > 0
@@ -100,7 +103,7 @@ function RequestForm({ organisationId, outlook }: { organisationId: string; outl
             }
       }
       send={(answers) =>
-        void run({ params: { organisationId, caseId }, body: { procedure: 'election', version: 1, answers } }).catch(() => {})
+        run({ params: { organisationId, caseId }, body: { procedure: 'election', version: 1, answers } }).then(() => draft.clear())
       }
     >
       <ChipMultiSelect
@@ -131,6 +134,7 @@ function RequestForm({ organisationId, outlook }: { organisationId: string; outl
           <CountInput
             label={t('elections.request.delegates')}
             required
+            name="answers.delegates"
             value={typed.delegates}
             onChange={(text) => change({ delegates: text })}
           />
@@ -146,17 +150,40 @@ function RequestForm({ organisationId, outlook }: { organisationId: string; outl
         </>
       )}
       {isExtension ? (
-        <LabelledInput label={t('elections.request.until')} type="date" value={until} onChange={(day) => change({ until: day })} />
+        <InlineField
+          label={t('elections.request.until')}
+          name="answers.until"
+          required
+          type="date"
+          value={until}
+          onChange={(day) => change({ until: day })}
+        />
       ) : (
-        <LabelledInput label={t('elections.request.meetOn')} type="date" value={meetOn} onChange={(day) => change({ meetOn: day })} />
+        <InlineField
+          label={t('elections.request.meetOn')}
+          name="answers.meetOn"
+          required
+          type="date"
+          value={meetOn}
+          onChange={(day) => change({ meetOn: day })}
+        />
       )}
       <CalculationNotes sums={[shortNotice, (timing ?? extension)?.sentence]} isBad={isBad} />
-      {needsReason && <LabelledInput label={t('elections.request.reason')} value={reason} onChange={(text) => change({ reason: text })} />}
+      {needsReason && (
+        <InlineField
+          label={t('elections.request.reason')}
+          name="answers.reason"
+          required
+          value={reason}
+          onChange={(text) => draft.set({ reason: text })}
+        />
+      )}
       {!isExtension && (
         <>
           <CountInput
             label={t(what === 'TERM' ? 'elections.request.seats' : 'elections.request.emptySeats')}
             required
+            name="answers.seats"
             value={typed.seats}
             onChange={(text) => change({ seats: text })}
           />

@@ -14,6 +14,7 @@ import {
 } from '#rules'
 import type { CaseDetail } from '../../core/cases/caseAnswers.ts'
 import { newId } from '../../device.ts'
+import { InlineField } from '../../form/InlineForm.tsx'
 import { useLocalize, useT } from '../../i18n.ts'
 import { saveDraft } from '../../offline/drafts.ts'
 import type { CrossAppLinkProps } from '../../CrossAppLink.tsx'
@@ -22,7 +23,7 @@ import { useSession } from '../../session.tsx'
 import { Failed, Loading } from '../../states.tsx'
 import { CandidateApprovalForm, NominationForm } from './Candidates.tsx'
 import { AllocationForm, CredentialsForm, RemovalForm } from './CongressForms.tsx'
-import { CountInput, ElectionForm, LabelledInput, SingleSelect, type SubmitProps, ChipMultiSelect, CalculationNotes } from './controls.tsx'
+import { CountInput, ElectionForm, SingleSelect, type SubmitProps, ChipMultiSelect, CalculationNotes } from './controls.tsx'
 import { TallyForm } from './TallyForm.tsx'
 import { called, type Election } from './translations.ts'
 
@@ -58,12 +59,7 @@ export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }:
   if (election === undefined) return request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />
   const draft = `election.${whole.id}.${seen}`
   async function send(answers: Record<string, unknown>) {
-    try {
-      await run({ params: { ...params, entryId }, body: { step: step.step, answers, seen } })
-    } catch {
-      // The form shows the error above its button.
-      return
-    }
+    await run({ params: { ...params, entryId }, body: { step: step.step, answers, seen } })
     saveDraft(accountId, draft, null)
     // The form closes as soon as the case has reloaded. The other queries end later, when the user may have opened the next form.
     if (isMounted.current) onDone()
@@ -71,13 +67,13 @@ export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }:
   const shared = {
     election,
     when: { on: whole.openedOn, at: whole.county },
-    sending: { act: localize(step.words), busy, problem, send: (answers: Record<string, unknown>) => void send(answers) },
+    sending: { act: localize(step.words), busy, problem, send },
   }
   const { round, sitting } = election.course
   const { congress } = election
   if (congress !== null && step.form === 'allocation')
     return <AllocationForm {...shared} congress={congress} meetOn={String(whole.entries[0]?.answers['meetOn'])} />
-  if (congress !== null && step.form === 'removal') return <RemovalForm {...shared} congress={congress} />
+  if (congress !== null && step.form === 'removal') return <RemovalForm {...shared} congress={congress} draftName={draft} />
   if (congress !== null && step.form === 'credentials') return <CredentialsForm {...shared} congress={congress} />
   if (step.form === 'slate') return <NominationForm {...shared} />
   if (step.form === 'consent') return <CandidateApprovalForm {...shared} />
@@ -135,8 +131,10 @@ function SittingForm({
       act={t('elections.meet.send')}
       answers={met && fault === undefined ? { sitting: { on, absent, agree: Number(agree), scrutineers, counters } } : null}
     >
-      <LabelledInput
+      <InlineField
         label={t(`elections.meet.${isGeneral ? (election.kind === 'CONGRESS' ? 'congress' : 'general') : 'committee'}`)}
+        name="answers.sitting.on"
+        required
         type="date"
         value={on}
         onChange={onDay}
@@ -150,7 +148,13 @@ function SittingForm({
         </p>
       )}
       {away.length > 0 && (
-        <CountInput label={t('elections.meet.agree', { names: called(election, away) })} required value={agree} onChange={setAgree} />
+        <CountInput
+          label={t('elections.meet.agree', { names: called(election, away) })}
+          name="answers.sitting.agree"
+          required
+          value={agree}
+          onChange={setAgree}
+        />
       )}
       <CalculationNotes sums={away.length > 0 && agree === '' ? sums.slice(-1) : sums} isBad={!met} />
       <ChipMultiSelect
@@ -215,6 +219,7 @@ function WithdrawalForm({ election, sending }: FormProps) {
     <ElectionForm {...sending} act={t('elections.leave.send')} answers={{ leaving }}>
       <SingleSelect
         label={t('elections.leave.who')}
+        name="answers.leaving"
         required
         ids={[...new Set([...elected.map(({ memberId }) => memberId), ...candidates])]}
         names={election.names}

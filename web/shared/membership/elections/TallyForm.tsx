@@ -1,5 +1,5 @@
 /** The tally sheet (计票单). Totals update as the tellers' numbers are entered. Votes against are calculated as the remainder. */
-import { useState } from 'react'
+import { useId, useState } from 'react'
 import { evaluateCount, type Round, type Sitting, describeVotesToWin, type RuleContext } from '#rules'
 import { useLocalize, useT } from '../../i18n.ts'
 import { loadDraft, saveDraft } from '../../offline/drafts.ts'
@@ -21,6 +21,7 @@ export function TallyForm({ election, round, sitting, when, draft, sending }: Ta
   const { names, day } = election
   const t = useT()
   const localize = useLocalize()
+  const notesId = useId()
   const { accountId } = useSession().me
   const [typed, setTyped] = useState(() => (loadDraft(accountId, draft) as Record<string, string> | null) ?? {})
   const setField = (key: string) => (value: string) => {
@@ -64,7 +65,7 @@ export function TallyForm({ election, round, sitting, when, draft, sending }: Ta
             required
             value={ballotInputs[key]}
             onChange={setField(key)}
-            isWrong={fault?.field === key || (isVoid && key === 'returned')}
+            errorId={fault?.field === key || (isVoid && key === 'returned') ? notesId : undefined}
           />
         ))}
       </div>
@@ -87,7 +88,7 @@ export function TallyForm({ election, round, sitting, when, draft, sending }: Ta
                   required={!isWriteIn}
                   value={typed[id] ?? ''}
                   onChange={setField(id)}
-                  isWrong={fault?.field === id}
+                  errorId={fault?.field === id ? notesId : undefined}
                 />
                 {!isWriteIn && (
                   <>
@@ -118,6 +119,7 @@ export function TallyForm({ election, round, sitting, when, draft, sending }: Ta
         />
       )}
       <CalculationNotes
+        id={notesId}
         sums={fault === undefined ? (isVoid || isComplete ? sums : [describeVotesToWin(round, sitting, when)]) : [fault.sentence]}
         isBad={isVoid || fault !== undefined}
       />

@@ -2,59 +2,40 @@
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import type { LocalizedText } from '#rules'
 import type { Problem } from '../../client.ts'
+import { InlineField, type InlineFieldProps, InlineForm } from '../../form/InlineForm.tsx'
 import { useLocalize, useT } from '../../i18n.ts'
 
 /** On Enter, moves focus to the next empty required field. */
-function focusNextEmpty(event: KeyboardEvent<HTMLInputElement>): void {
+function focusNextEmpty(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'Enter') return
   event.preventDefault()
-  const all = [...(event.currentTarget.form?.querySelectorAll<HTMLInputElement>('input[required], [type=submit]') ?? [])]
+  const all = [...(event.currentTarget.closest('form')?.querySelectorAll<HTMLInputElement>('input[required], [type=submit]') ?? [])]
   const later = all.filter((one) => event.currentTarget.compareDocumentPosition(one) === Node.DOCUMENT_POSITION_FOLLOWING)
   later.find(({ value }) => value === '')?.focus()
 }
 
-interface CountInputProps {
-  label: string
+interface CountInputProps extends Pick<InlineFieldProps, 'label' | 'name' | 'required'> {
   /** The candidate's name, for screen readers. */
   of?: string | undefined
   value: string
   onChange: (value: string) => void
-  isWrong?: boolean
-  required?: boolean
+  /** The id of the text that says why the number is wrong. Leave it out while the number is right. */
+  errorId?: string | undefined
 }
 
-export function CountInput({ label, of, value, onChange, isWrong = false, required = false }: CountInputProps) {
+export function CountInput({ of, onChange, errorId, ...field }: CountInputProps) {
   return (
-    <label>
-      <span className="quiet">{label}</span>
-      <input
-        inputMode="numeric"
-        enterKeyHint="next"
-        autoComplete="off"
-        maxLength={4}
-        required={required}
-        aria-label={of === undefined ? label : `${of} ${label}`}
-        aria-invalid={isWrong}
-        value={value}
-        onFocus={({ target }) => target.select()}
-        onKeyDown={focusNextEmpty}
-        onChange={({ target }) => onChange(target.value.normalize('NFKC').replaceAll(/\D/g, ''))}
-      />
-    </label>
-  )
-}
-
-export function LabelledInput({
-  label,
-  type = 'text',
-  value,
-  onChange,
-}: Pick<CountInputProps, 'label' | 'value' | 'onChange'> & { type?: 'text' | 'date' }) {
-  return (
-    <label>
-      <span className="quiet">{label}</span>
-      <input type={type} required value={value} onChange={({ target }) => onChange(target.value)} />
-    </label>
+    <InlineField
+      {...field}
+      {...(errorId !== undefined && { 'aria-invalid': true, 'aria-describedby': errorId })}
+      inputMode="numeric"
+      enterKeyHint="next"
+      maxLength={4}
+      aria-label={of && `${of} ${field.label}`}
+      onFocus={({ target }) => target instanceof HTMLInputElement && target.select()}
+      onKeyDown={focusNextEmpty}
+      onChange={(typed) => onChange(typed.normalize('NFKC').replaceAll(/\D/g, ''))}
+    />
   )
 }
 
@@ -113,33 +94,25 @@ export function ChipMultiSelect({
 
 /** A single select. An empty string means no selection. */
 export function SingleSelect({
-  label,
   ids,
   names,
   chosen,
-  onChange,
-  required = false,
-}: SelectProps & { chosen: string; onChange: (id: string) => void; required?: boolean }) {
-  return (
-    <label>
-      <span className="quiet">{label}</span>
-      <select value={chosen} required={required} onChange={({ target }) => onChange(target.value)}>
-        <option value="">—</option>
-        {ids.map((id) => (
-          <option key={id} value={id}>
-            {names[id]}
-          </option>
-        ))}
-      </select>
-    </label>
-  )
+  ...field
+}: SelectProps & Pick<InlineFieldProps, 'name' | 'required' | 'onChange'> & { chosen: string }) {
+  return <InlineField {...field} value={chosen} options={[['', '—'], ...ids.map((id) => [id, names[id] ?? ''] as const)]} />
+}
+
+interface CalculationNotesProps {
+  id?: string
+  sums: readonly (LocalizedText | undefined)[]
+  isBad?: boolean
 }
 
 /** Shows calculation messages in a live region as the user types. */
-export function CalculationNotes({ sums, isBad = false }: { sums: readonly (LocalizedText | undefined)[]; isBad?: boolean }) {
+export function CalculationNotes({ id, sums, isBad = false }: CalculationNotesProps) {
   const localize = useLocalize()
   return (
-    <div className={sums.some(Boolean) ? 'inset' : 'unseen'} aria-live="polite">
+    <div id={id} className={sums.some(Boolean) ? 'inset' : 'unseen'} aria-live="polite">
       {sums.map(
         (sum, n) =>
           sum && (
@@ -156,7 +129,8 @@ export interface SubmitProps {
   act: string
   busy: boolean
   problem: Problem | null
-  send: (answers: Record<string, unknown>) => void
+  /** Rejects if the server refuses the answers. */
+  send: (answers: Record<string, unknown>) => Promise<unknown>
 }
 
 /** @param answers null while the input is invalid, which disables the submit button */
@@ -169,22 +143,15 @@ export function ElectionForm({
   children,
 }: SubmitProps & { answers: Record<string, unknown> | null; children: ReactNode }) {
   return (
-    <form
+    <InlineForm
       className="election card"
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (answers !== null) send(answers)
-      }}
+      submitLabel={act}
+      buttonClassName="button wide"
+      action={{ busy, problem }}
+      ready={answers !== null}
+      onSend={() => answers && send(answers)}
     >
       {children}
-      {problem !== null && (
-        <p className="bad" role="alert">
-          {problem.fields[0]?.message ?? problem.message}
-        </p>
-      )}
-      <button type="submit" className="button wide" disabled={busy || answers === null}>
-        {act}
-      </button>
-    </form>
+    </InlineForm>
   )
 }
