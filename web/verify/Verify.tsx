@@ -2,9 +2,10 @@
  * Pass verification page for door staff. Reads a pass from the camera, an image, text or a handheld scanner. Needs no account and works
  * offline. The result stays in memory only while it is displayed.
  */
-import { useEffect, useRef, useState, type SubmitEvent } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { type Verdict, verify } from '#pass'
 import { Logo } from '../shared/branding.tsx'
+import { SearchForm } from '../shared/form/SearchForm.tsx'
 import { useLocalize, useT } from '../shared/i18n.ts'
 import { useLargeText } from '../shared/appearance.ts'
 import { useTrust } from '../shared/party-life/floating/trust.ts'
@@ -65,8 +66,8 @@ export function Verify() {
     if (typeof picture === 'string') setImageError(picture)
     else await verifyText(picture.text)
   }
-  function submit(event: SubmitEvent) {
-    event.preventDefault()
+  const canCheck = trust !== null && typed.trim() !== ''
+  function submit() {
     void verifyText(typed)
     setTyped('')
   }
@@ -120,7 +121,7 @@ export function Verify() {
                 }}
               />
             </label>
-            <form onSubmit={submit}>
+            <SearchForm ready={canCheck} onSend={submit}>
               <label htmlFor="typed">{t('verify.typed')}</label>
               <div>
                 <input
@@ -132,12 +133,12 @@ export function Verify() {
                   aria-describedby="typed-help"
                   onChange={({ currentTarget }) => setTyped(currentTarget.value)}
                 />
-                <button type="submit" className="button outline" disabled={trust === null || typed.trim() === ''}>
+                <button type="submit" className="button outline" disabled={!canCheck}>
                   {t('verify.check')}
                 </button>
               </div>
               <small id="typed-help">{t('verify.typedHelp')}</small>
-            </form>
+            </SearchForm>
           </section>
         </div>
         <div className="verify-result" ref={result} aria-live="assertive" role="status">

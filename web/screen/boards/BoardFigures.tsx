@@ -76,7 +76,7 @@ function FigureDialog({ board, figure, onClose }: { board: Board; figure: BoardF
       onClose={onClose}
       onKeyDown={(event) => event.stopPropagation()}
     >
-      <form method="dialog">
+      <div className="figure-heading">
         <h2 id={titleId}>
           {t(metric.label)} <b>{formatFigure(figure, metric, language)}</b> {figure.value !== null && unitOf(metric, language)}
         </h2>
@@ -85,8 +85,10 @@ function FigureDialog({ board, figure, onClose }: { board: Board; figure: BoardF
             {t(href.startsWith('/console/subjects') ? 'boards.subject' : 'boards.records')}
           </a>
         )}
-        <button type="submit">{t('boards.close')}</button>
-      </form>
+        <button type="button" onClick={({ currentTarget }) => currentTarget.closest('dialog')?.close()}>
+          {t('boards.close')}
+        </button>
+      </div>
       <dl>
         {facts.map(([term, text]) => (
           <div key={term}>

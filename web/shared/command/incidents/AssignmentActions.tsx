@@ -12,10 +12,10 @@ import {
 } from '#contract/command/incidents'
 import { Problem } from '../../client.ts'
 import { newId } from '../../device.ts'
+import { ProblemMessage } from '../../form/ProblemMessage.tsx'
 import { useT } from '../../i18n.ts'
 import { useAction } from '../../query.ts'
 import { type IncidentUi, toRequestBody, updateForm } from './forms.ts'
-import { ProblemText } from './InlineForm.tsx'
 import { requestId } from '../../requestId.ts'
 
 interface AssignmentActionsProps {
@@ -78,7 +78,7 @@ export function AssignmentActions({ incident, assignment, ui }: AssignmentAction
           </button>
         ))}
       </div>
-      <ProblemText problem={update.problem ?? step.problem} />
+      <ProblemMessage problem={update.problem ?? step.problem} />
     </>
   )
 }

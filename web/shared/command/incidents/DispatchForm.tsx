@@ -5,10 +5,11 @@ import type { ActionTarget } from '#contract/command/alarms'
 import { type DispatchUnit, getIncident, listDispatchUnits, putCommandStep, putIncident } from '#contract/command/incidents'
 import { call } from '../../client.ts'
 import { newId } from '../../device.ts'
+import { InlineField, InlineForm } from '../../form/InlineForm.tsx'
+import { useAccountDraft } from '../../form/useAccountDraft.ts'
 import { translate, useT } from '../../i18n.ts'
 import { useAsyncAction, useOperation } from '../../query.ts'
 import { useDebounced } from '../../useDebounced.ts'
-import { InlineForm, TextArea } from './InlineForm.tsx'
 
 export const describeDuty = ({ onDuty, phone, isReachable }: DispatchUnit): string =>
   [
@@ -37,7 +38,8 @@ export function DispatchForm({ target, subject, assignmentCount = 0, preselected
   const [seenAssignments, setSeenAssignments] = useState(assignmentCount)
   const [chosen, setChosen] = useState(preselected)
   const [search, setSearch] = useState('')
-  const [text, setText] = useState('')
+  const draft = useAccountDraft(`dispatch.${target.id}`, { text: '' })
+  const { text } = draft.value
   const q = useDebounced(search.trim(), 200)
   const found = useOperation(listDispatchUnits, { query: { areaCode: subject.areaCode, ...(q && { q }) } }, { keep: true }).data?.items
   const options = [...chosen.filter((unit) => !found?.some(({ id }) => id === unit.id)), ...(found ?? [])]
@@ -61,19 +63,22 @@ export function DispatchForm({ target, subject, assignmentCount = 0, preselected
       throw error
     }
   })
+  function close(): void {
+    draft.clear()
+    onClose()
+  }
   return (
     <InlineForm
-      label={t('incidents.dispatch.title')}
+      className="command-form"
+      aria-label={t('incidents.dispatch.title')}
       submitLabel={t('incidents.dispatch.submit')}
+      buttonClassName="button small"
+      cancel={{ label: t('incidents.cancel'), onClick: close }}
       action={action}
-      isReady={chosen.length > 0}
-      onSend={() => action.run(chosen.map(({ id }) => id))}
-      onClose={onClose}
+      ready={chosen.length > 0}
+      onSend={() => action.run(chosen.map(({ id }) => id)).then(close)}
     >
-      <label>
-        {t('incidents.dispatch.search')}
-        <input type="search" maxLength={40} value={search} onChange={(event) => setSearch(event.target.value)} />
-      </label>
+      <InlineField label={t('incidents.dispatch.search')} type="search" takesFocus maxLength={40} value={search} onChange={setSearch} />
       <fieldset>
         <legend className="quiet">
           {t('incidents.dispatch.units')}：
@@ -96,7 +101,15 @@ export function DispatchForm({ target, subject, assignmentCount = 0, preselected
           {found?.length === 0 && <p className="quiet">{t('incidents.dispatch.noUnit')}</p>}
         </div>
       </fieldset>
-      <TextArea label={t('incidents.dispatch.task')} maxLength={2000} value={text} onChange={setText} />
+      <InlineField
+        label={t('incidents.dispatch.task')}
+        name="text"
+        rows={2}
+        required
+        maxLength={2000}
+        value={text}
+        onChange={(next) => draft.set({ text: next })}
+      />
     </InlineForm>
   )
 }

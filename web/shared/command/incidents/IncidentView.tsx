@@ -16,6 +16,7 @@ import { listResponsePlans } from '#contract/command/responsePlans'
 import { callForFile } from '../../client.ts'
 import { newId } from '../../device.ts'
 import { useFileDownload } from '../../download.ts'
+import { ProblemMessage } from '../../form/ProblemMessage.tsx'
 import { useT } from '../../i18n.ts'
 import { useAction, useOperation } from '../../query.ts'
 import { Failed, Loading } from '../../states.tsx'
@@ -25,7 +26,6 @@ import { Assignments } from './Assignments.tsx'
 import { DispatchForm } from './DispatchForm.tsx'
 import { describeTasks, type IncidentUi, stepForm, toRequestBody } from './forms.ts'
 import { IncidentSummary, LatestUpdate, liveUpdates, Stages } from './IncidentSummary.tsx'
-import { ProblemText } from './InlineForm.tsx'
 import { Timeline } from './Timeline.tsx'
 import { useEscapeGuard } from './useEscapeGuard.ts'
 
@@ -89,7 +89,7 @@ export function IncidentView({ incident, ui }: IncidentViewProps): ReactElement 
           {t('incidents.exportReport')}
         </button>
       </div>
-      <ProblemText problem={report.problem} />
+      <ProblemMessage problem={report.problem} />
       {step === 'DISPATCH' && <DispatchForm target={target} subject={incident} assignmentCount={assignments.length} onClose={close} />}
       {step !== undefined && step !== 'DISPATCH' && <StepForm key={step} kind={step} incident={incident} ui={ui} onClose={close} />}
       <Assignments title={t('incidents.units')} assignments={assignments.filter(({ isOwn }) => !isOwn)} renderActions={renderActions} />

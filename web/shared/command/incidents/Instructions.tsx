@@ -11,10 +11,12 @@ import {
 } from '#contract/command/instructions'
 import { dayOf, formatDateTime, timeOf } from '../../dates.ts'
 import { newId } from '../../device.ts'
+import { InlineField, InlineForm } from '../../form/InlineForm.tsx'
+import { ProblemMessage } from '../../form/ProblemMessage.tsx'
+import { useAccountDraft } from '../../form/useAccountDraft.ts'
 import { useLanguage, useT } from '../../i18n.ts'
 import { useAction } from '../../query.ts'
 import { Countdown } from './IncidentSummary.tsx'
-import { InlineForm, ProblemText, TextArea } from './InlineForm.tsx'
 
 /** Two hours from now, as the value of a `datetime-local` input in Asia/Shanghai. */
 function defaultDeadline(): string {
@@ -34,22 +36,74 @@ export function InstructionForm({
   const t = useT()
   const action = useAction(putInstruction)
   const [instructionId] = useState(newId)
-  const [text, setText] = useState('')
+  const draft = useAccountDraft(`instruction.${target.id}`, { text: '' })
+  const { text } = draft.value
   const [deadline, setDeadline] = useState(defaultDeadline)
   const body = { target, unitId: unit.id, text, dueAt: `${deadline.slice(0, 16)}:00+08:00` }
+  function close(): void {
+    draft.clear()
+    onClose()
+  }
   return (
     <InlineForm
-      label={t('incidents.instruction.title')}
+      className="command-form"
+      aria-label={t('incidents.instruction.title')}
       submitLabel={t('incidents.instruction.send')}
+      buttonClassName="button small"
+      cancel={{ label: t('incidents.cancel'), onClick: close }}
       action={action}
-      onSend={() => action.run({ params: { instructionId }, body })}
-      onClose={onClose}
+      onSend={() => action.run({ params: { instructionId }, body }).then(close)}
     >
-      <TextArea label={t('incidents.instruction.text')} maxLength={1000} value={text} onChange={setText} />
-      <label>
-        {t('incidents.instruction.dueAt')}
-        <input type="datetime-local" required value={deadline} onChange={(event) => setDeadline(event.target.value)} />
-      </label>
+      <InlineField
+        label={t('incidents.instruction.text')}
+        name="text"
+        rows={2}
+        required
+        takesFocus
+        maxLength={1000}
+        value={text}
+        onChange={(next) => draft.set({ text: next })}
+      />
+      <InlineField
+        label={t('incidents.instruction.dueAt')}
+        name="dueAt"
+        type="datetime-local"
+        required
+        value={deadline}
+        onChange={setDeadline}
+      />
+    </InlineForm>
+  )
+}
+
+function ReplyForm({ instructionId, onClose }: { instructionId: string; onClose: () => void }): ReactElement {
+  const t = useT()
+  const action = useAction(replyToInstruction)
+  const draft = useAccountDraft(`instructionReply.${instructionId}`, { text: '' })
+  function close(): void {
+    draft.clear()
+    onClose()
+  }
+  return (
+    <InlineForm
+      className="command-form"
+      aria-label={t('incidents.instruction.reply')}
+      submitLabel={t('incidents.instruction.sendReply')}
+      buttonClassName="button small"
+      cancel={{ label: t('incidents.cancel'), onClick: close }}
+      action={action}
+      onSend={() => action.run({ params: { instructionId }, body: draft.value }).then(close)}
+    >
+      <InlineField
+        label={t('incidents.instruction.replyText')}
+        name="text"
+        rows={2}
+        required
+        takesFocus
+        maxLength={2000}
+        value={draft.value.text}
+        onChange={(text) => draft.set({ text })}
+      />
     </InlineForm>
   )
 }
@@ -57,8 +111,8 @@ export function InstructionForm({
 export function InstructionCard({ instruction }: { instruction: Instruction }): ReactElement {
   const [t, language] = [useT(), useLanguage()]
   const { id, unitName, subject, sender, text, sentAt, dueAt, state, reply, repliedBy, repliedAt, mayReply, mayWithdraw } = instruction
-  const [sendReply, withdraw] = [useAction(replyToInstruction), useAction(withdrawInstruction)]
-  const [draft, setDraft] = useState<string>()
+  const withdraw = useAction(withdrawInstruction)
+  const [isReplying, setReplying] = useState(false)
   const params = { instructionId: id }
   return (
     <li data-own={mayReply ? '' : undefined}>
@@ -82,21 +136,11 @@ export function InstructionCard({ instruction }: { instruction: Instruction }): 
           </p>
         </div>
       )}
-      {draft !== undefined && (
-        <InlineForm
-          label={t('incidents.instruction.reply')}
-          submitLabel={t('incidents.instruction.sendReply')}
-          action={sendReply}
-          onSend={() => sendReply.run({ params, body: { text: draft } })}
-          onClose={() => setDraft(undefined)}
-        >
-          <TextArea label={t('incidents.instruction.replyText')} maxLength={2000} value={draft} onChange={setDraft} />
-        </InlineForm>
-      )}
-      {draft === undefined && (mayReply || mayWithdraw) && (
+      {isReplying && <ReplyForm instructionId={id} onClose={() => setReplying(false)} />}
+      {!isReplying && (mayReply || mayWithdraw) && (
         <div className="acts">
           {mayReply ? (
-            <button type="button" className="button small" onClick={() => setDraft('')}>
+            <button type="button" className="button small" onClick={() => setReplying(true)}>
               {t('incidents.instruction.reply')}
             </button>
           ) : (
@@ -111,7 +155,7 @@ export function InstructionCard({ instruction }: { instruction: Instruction }): 
           )}
         </div>
       )}
-      <ProblemText problem={withdraw.problem} />
+      <ProblemMessage problem={withdraw.problem} />
     </li>
   )
 }

@@ -1,23 +1,25 @@
 /** A room's chat messages and announcements. A failed message stays in the input and keeps its ID, so a retry does not duplicate it. */
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
 import { putMessage, roomParts } from '#contract/core/rooms'
 import { formatTime } from '../../dates.ts'
 import { newId } from '../../device.ts'
+import { InlineField, InlineForm } from '../../form/InlineForm.tsx'
+import { useAccountDraft } from '../../form/useAccountDraft.ts'
 import { useLanguage } from '../../i18n.ts'
 import type { RoomContext } from './seat.ts'
 import { useT } from './translations.ts'
 
-export function Chat({ here: { room, act } }: { here: RoomContext }) {
+export function Chat({ here: { seat, room, act } }: { here: RoomContext }) {
   const t = useT()
   const language = useLanguage()
   const list = useRef<HTMLDivElement>(null)
-  const [draft, setDraft] = useState(() => ({ id: newId(), text: '' }))
+  const draft = useAccountDraft(`chat.${seat.seatId}`, { id: '', text: '' })
   const last = room.messages.at(-1)?.id
   useEffect(() => void (last && list.current?.scrollTo(0, list.current.scrollHeight)), [last])
   async function send() {
-    if (draft.text.trim() === '') return
-    const sent = await act(putMessage, { params: { messageId: draft.id }, body: { text: draft.text } })
-    if (sent) setDraft((now) => (now.id === draft.id ? { id: newId(), text: '' } : now))
+    const message = draft.value
+    if (message.text.trim() === '') return
+    if (await act(putMessage, { params: { messageId: message.id }, body: { text: message.text } })) draft.clear(message)
   }
   const isGuest = (seatId: string) => room.people.find((person) => person.seatId === seatId)?.part === 'GUEST'
   return (
@@ -40,23 +42,15 @@ export function Chat({ here: { room, act } }: { here: RoomContext }) {
           ),
         )}
       </div>
-      <form
-        className="room-write"
-        onSubmit={(event) => {
-          event.preventDefault()
-          void send()
-        }}
-      >
-        <input
-          aria-label={t('rooms.write')}
+      <InlineForm className="inline-row" submitLabel={t('rooms.send')} onSend={send}>
+        <InlineField
+          label={t('rooms.write')}
+          hidesLabel
           maxLength={500}
-          value={draft.text}
-          onChange={({ target }) => setDraft({ id: newId(), text: target.value })}
+          value={draft.value.text}
+          onChange={(text) => draft.set({ id: newId(), text })}
         />
-        <button type="submit" className="button">
-          {t('rooms.send')}
-        </button>
-      </form>
+      </InlineForm>
     </section>
   )
 }

@@ -1,7 +1,10 @@
 /** Review comments (审片意见), each at a time mark of the player beside them. */
-import { type FormEvent, type ReactElement, useId, useState } from 'react'
+import type { ReactElement } from 'react'
 import { deleteAssetComment, listAssetComments, putAssetComment } from '#contract/media/library'
 import { newId } from '../../device.ts'
+import { InlineField, InlineForm } from '../../form/InlineForm.tsx'
+import { ProblemMessage } from '../../form/ProblemMessage.tsx'
+import { useAccountDraft } from '../../form/useAccountDraft.ts'
 import { useT } from '../../i18n.ts'
 import { useAction, useOperation } from '../../query.ts'
 import { Failed } from '../../states.tsx'
@@ -19,49 +22,39 @@ interface AssetCommentsProps {
 
 export function AssetComments({ organisationId, assetId, seconds, onSeek }: AssetCommentsProps): ReactElement {
   const t = useT()
-  const inputId = useId()
   const params = { organisationId, assetId }
   const request = useOperation(listAssetComments, { params })
   const adding = useAction(putAssetComment)
   const deleting = useAction(deleteAssetComment)
   // The time mark is fixed by the first character, because the film plays on while the reviewer types.
-  const [draft, setDraft] = useState<{ id: string; atSeconds: number; text: string }>()
-  const problem = adding.problem ?? deleting.problem
+  const draft = useAccountDraft(`assetComment.${assetId}`, { id: '', atSeconds: seconds, text: '' })
 
-  function submit(event: FormEvent): void {
-    event.preventDefault()
-    if (draft === undefined || adding.busy) return
-    const { id: commentId, ...body } = draft
-    adding.run({ params: { ...params, commentId }, body }).then(
-      () => setDraft(undefined),
-      () => {},
-    )
+  async function submit(): Promise<void> {
+    const { id: commentId, ...body } = draft.value
+    await adding.run({ params: { ...params, commentId }, body })
+    draft.clear()
   }
 
   if (request.data === undefined && request.error) return <Failed problem={request.error} retry={() => void request.refetch()} />
   return (
     <div className="asset-comments stack">
-      <form onSubmit={submit}>
-        <label htmlFor={inputId}>{t('films.comments.label', { time: formatTimeMark(draft?.atSeconds ?? seconds) })}</label>
-        <input
-          id={inputId}
+      <InlineForm
+        className="inline-row"
+        submitLabel={t('films.comments.add')}
+        buttonClassName="button outline"
+        action={adding}
+        onSend={submit}
+      >
+        <InlineField
+          label={t('films.comments.label', { time: formatTimeMark(draft.value.atSeconds) })}
+          name="text"
           required
           maxLength={500}
-          autoComplete="off"
-          value={draft?.text ?? ''}
-          onChange={({ target: { value: text } }) =>
-            setDraft(text === '' ? undefined : { id: newId(), atSeconds: draft?.atSeconds ?? seconds, text })
-          }
+          value={draft.value.text}
+          onChange={(text) => (text === '' ? draft.clear() : draft.change({ id: newId(), text }))}
         />
-        <button type="submit" className="button outline">
-          {t('films.comments.add')}
-        </button>
-      </form>
-      {problem && (
-        <p className="bad" role="alert">
-          {problem.fields[0]?.message ?? problem.message}
-        </p>
-      )}
+      </InlineForm>
+      <ProblemMessage problem={deleting.problem} />
       {request.data?.items.length === 0 && <p className="quiet">{t('films.comments.empty')}</p>}
       <ul aria-label={t('films.comments.title')}>
         {request.data?.items.map(({ id: commentId, atSeconds, text, authorName, isMine }) => {

@@ -6,9 +6,12 @@ import { openCase } from '#contract/core/cases'
 import { acceptResult, getOwnResult, getOwnResultPaper, resultStates } from '#contract/appraisal/results'
 import { holds } from '#contract/roles'
 import { listUnitRows } from '#contract/appraisal/schemes'
-import { callForFile, type Problem } from '../../../client.ts'
+import { callForFile } from '../../../client.ts'
 import { formatDate } from '../../../dates.ts'
 import { newId } from '../../../device.ts'
+import { InlineField, InlineForm } from '../../../form/InlineForm.tsx'
+import { ProblemMessage } from '../../../form/ProblemMessage.tsx'
+import { useAccountDraft } from '../../../form/useAccountDraft.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
 import { useAction, useOperation } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
@@ -21,54 +24,44 @@ type Params = {
   sessionId: string
 }
 
-const ErrorMessage = ({ problem }: { problem: Problem | null }) =>
-  problem && (
-    <p className="bad" role="alert">
-      {problem.message}
-    </p>
-  )
-
 function AppealForm({ params: { organisationId, sessionId }, number, code }: { params: Params; number: number; code: string }) {
   const t = useT()
-  const { run, busy, problem } = useAction(openCase)
-  const [draft, setDraft] = useState<{ caseId: string; grounds: string } | null>(null)
-  if (draft === null)
+  const action = useAction(openCase)
+  const draft = useAccountDraft(`appeal.${sessionId}.${number}.${code}`, { grounds: '' })
+  /** Null while the form is closed. */
+  const [caseId, setCaseId] = useState(() => (draft.changed ? newId() : null))
+  if (caseId === null)
     return (
-      <button type="button" className="text" onClick={() => setDraft({ caseId: newId(), grounds: '' })}>
+      <button type="button" className="text" onClick={() => setCaseId(newId())}>
         {t('results.appeal')}
       </button>
     )
-  const { caseId, grounds } = draft
-  const body = { procedure: 'assessment-appeal', version: 1, answers: { about: { sessionId, number, code }, grounds } }
+  function close(): void {
+    draft.clear()
+    setCaseId(null)
+  }
+  const body = { procedure: 'assessment-appeal', version: 1, answers: { about: { sessionId, number, code }, ...draft.value } }
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault()
-        run({ params: { organisationId, caseId }, body }).catch(() => {})
-      }}
+    <InlineForm
+      submitLabel={t('results.sendAppeal')}
+      cancel={{ label: t('results.notNow'), onClick: close }}
+      action={action}
+      onSend={() => action.run({ params: { organisationId, caseId }, body }).then(close)}
     >
-      <textarea
-        // oxlint-disable-next-line jsx-a11y/no-autofocus -- it appears because it was asked for
-        autoFocus
-        required
-        rows={3}
-        maxLength={2000}
-        aria-label={t('results.grounds')}
+      <InlineField
+        label={t('results.grounds')}
+        hidesLabel
         placeholder={t('results.grounds')}
-        value={grounds}
-        onChange={({ target }) => setDraft({ caseId, grounds: target.value })}
+        name="answers.grounds"
+        rows={3}
+        required
+        takesFocus={!draft.changed}
+        maxLength={2000}
+        value={draft.value.grounds}
+        onChange={(grounds) => draft.set({ grounds })}
       />
       <p className="quiet">{t('results.appealMeans')}</p>
-      <ErrorMessage problem={problem} />
-      <div className="acts">
-        <button type="submit" className="button" disabled={busy}>
-          {t('results.sendAppeal')}
-        </button>
-        <button type="button" className="text" onClick={() => setDraft(null)}>
-          {t('results.notNow')}
-        </button>
-      </div>
-    </form>
+    </InlineForm>
   )
 }
 
@@ -86,7 +79,7 @@ function AcceptResultButton({ params, number }: { params: Params; number: number
   return (
     <div className="inset" role="group" aria-label={t('results.accept')}>
       <p role="alert">{t('results.acceptMeans')}</p>
-      <ErrorMessage problem={problem} />
+      <ProblemMessage problem={problem} />
       <div className="acts">
         <button type="button" className="button" disabled={busy} onClick={() => void run({ params, body: { number } }).catch(() => {})}>
           {t('results.acceptNow')}
@@ -109,7 +102,7 @@ function LetterDownloads({ params, result: { versions } }: { params: Params; res
           {t(n === 0 ? 'results.letter' : 'results.earlier', { number })}
         </button>
       ))}
-      <ErrorMessage problem={problem} />
+      <ProblemMessage problem={problem} />
     </div>
   )
 }

@@ -6,6 +6,7 @@ import { calibrateMark, settleSession } from '#contract/appraisal/sessions'
 import { formatPoints } from '#rules'
 import { timeOf } from '../../../dates.ts'
 import { newId } from '../../../device.ts'
+import { InlineField, InlineForm } from '../../../form/InlineForm.tsx'
 import { useLocalize, useT } from '../../../i18n.ts'
 import { useAction } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
@@ -109,7 +110,7 @@ function ChangeMarkForm({ params, code, weight, own }: ChangeMarkProps) {
   const [changeId] = useState(newId)
   const [mark, setMark] = useState<number | null>(own.mark)
   const [reason, setReason] = useState('')
-  const { run, busy, problem } = useAction(calibrateMark)
+  const action = useAction(calibrateMark)
   if (!open && !needsReason)
     return (
       <button type="button" className="text" onClick={() => setOpen(true)}>
@@ -118,24 +119,24 @@ function ChangeMarkForm({ params, code, weight, own }: ChangeMarkProps) {
       </button>
     )
   return (
-    <form
+    <InlineForm
       className="inset"
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (mark !== null) run({ params: { ...params, changeId }, body: { code, mark, reason } }).catch(() => {})
-      }}
+      submitLabel={t(mark === own.mark ? 'sessions.open.keep' : 'sessions.open.save')}
+      action={action}
+      onSend={() => mark !== null && action.run({ params: { ...params, changeId }, body: { code, mark, reason } })}
     >
       {needsReason && <p className="late">{t('sessions.open.owed')}</p>}
       <MarkField label={t('sessions.open.mine')} weight={weight} mark={mark} onChange={setMark} />
-      <label className="session-ask">
-        <span>{t('sessions.reason')}</span>
-        <input required maxLength={300} value={reason} onChange={({ target }) => setReason(target.value)} />
-      </label>
-      <SessionErrorMessage problem={problem} />
-      <button type="submit" className="button" disabled={busy}>
-        {t(mark === own.mark ? 'sessions.open.keep' : 'sessions.open.save')}
-      </button>
-    </form>
+      <InlineField
+        className="session-ask"
+        label={t('sessions.reason')}
+        name="reason"
+        required
+        maxLength={300}
+        value={reason}
+        onChange={setReason}
+      />
+    </InlineForm>
   )
 }
 

@@ -4,6 +4,7 @@ import type { BodyOf } from '#contract/operation'
 import { putSessionNote } from '#contract/appraisal/sessions'
 import { timeOf } from '../../../dates.ts'
 import { newId } from '../../../device.ts'
+import { InlineField, InlineForm } from '../../../form/InlineForm.tsx'
 import { useT } from '../../../i18n.ts'
 import { loadDraft, saveDraft } from '../../../offline/drafts.ts'
 import { useAction } from '../../../query.ts'
@@ -11,7 +12,6 @@ import { RoomRecord } from '../../../core/rooms/RoomRecord.tsx'
 import { useSession } from '../../../session.tsx'
 import { useSessionCommands } from './sessionCache.ts'
 import { RejectedCommands } from './ScoringPad.tsx'
-import { SessionErrorMessage } from './parts.tsx'
 import { type At, isLive, type Seated } from './translations.ts'
 
 interface NoteDraft {
@@ -32,6 +32,10 @@ export function Notes({ params, session, code: current }: { params: At; session:
   const write = (note: NoteDraft | null) => {
     setDraft(note)
     saveDraft(accountId, name, note)
+  }
+  async function save({ id: noteId, ...body }: NoteDraft): Promise<void> {
+    await run({ params: { ...params, noteId }, body })
+    write(null)
   }
   const unsent = waiting
     .map((act) => ({ ...(act.body as BodyOf<typeof putSessionNote>), id: act.params['noteId'] ?? '', at: act.deviceAt }))
@@ -65,33 +69,28 @@ export function Notes({ params, session, code: current }: { params: At; session:
           ))}
         </ol>
       )}
-      <form
-        className="session-say"
-        onSubmit={(event) => {
-          event.preventDefault()
-          if (draft === null) return
-          const { id: noteId, ...body } = draft
-          run({ params: { ...params, noteId }, body }).then(
-            () => write(null),
-            () => {},
-          )
-        }}
+      <InlineForm
+        className="inline-row session-say"
+        submitLabel={t('sessions.notes.take')}
+        buttonClassName="button outline"
+        action={{ busy, problem }}
+        ready={Boolean(draft?.text.trim())}
+        onSend={() => draft && save(draft)}
+        renderError={(message) => (refused.length > 0 ? <RejectedCommands operation={putSessionNote} params={params} /> : message)}
       >
-        <input
-          aria-label={t('sessions.notes.write')}
+        <InlineField
+          label={t('sessions.notes.write')}
+          hidesLabel
           placeholder={t('sessions.notes.write')}
+          name="text"
           maxLength={1000}
           readOnly={busy}
           value={draft?.text ?? ''}
-          onChange={({ target: { value: text } }) =>
+          onChange={(text) =>
             write(text === '' ? null : { id: newId(), at: new Date().toISOString(), code: current ?? null, ...draft, text })
           }
         />
-        <button type="submit" className="button outline" disabled={busy || !draft?.text.trim()}>
-          {t('sessions.notes.take')}
-        </button>
-      </form>
-      {refused.length > 0 ? <RejectedCommands operation={putSessionNote} params={params} /> : <SessionErrorMessage problem={problem} />}
+      </InlineForm>
     </section>
   )
 }

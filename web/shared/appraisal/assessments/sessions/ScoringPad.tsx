@@ -4,13 +4,14 @@ import { schemeText } from '#contract/appraisal/schemeTexts'
 import type { BodyOf, Operation } from '#contract/operation'
 import { giveMarks } from '#contract/appraisal/sessions'
 import { formatPoints, isExtremeMark, pointsForShare } from '#rules'
+import { InlineField, InlineForm } from '../../../form/InlineForm.tsx'
 import { useLocalize, useT } from '../../../i18n.ts'
 import { dismissCommandNotice } from '../../../offline/accountStore.ts'
 import { useAction } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
 import { formatMark } from '../marks.ts'
 import { useSessionCommands, useScoringDraft } from './sessionCache.ts'
-import { MarkField, SessionErrorMessage } from './parts.tsx'
+import { MarkField } from './parts.tsx'
 import type { At, Seated } from './translations.ts'
 
 interface Props {
@@ -65,17 +66,21 @@ export function ScoringPad({ params, session, code: current, refetch }: Props) {
         {rejections}
       </section>
     )
+  function confirmOrSubmit(): void {
+    if (indicators.some(({ code }) => filledMarks[code] === undefined)) return
+    if (isConfirming) run({ params, body: { marks: filledMarks, reasons } }).catch(() => {})
+    setConfirming(!isConfirming)
+  }
   return (
-    <form
+    <InlineForm
       className="card"
       aria-label={t('sessions.pad.title')}
+      submitLabel={t(isConfirming ? 'sessions.pad.giveSure' : 'sessions.pad.give')}
+      buttonClassName={isConfirming || session.state === 'SCORING' ? 'button' : 'button outline'}
+      action={{ busy, problem }}
       onChange={() => setConfirming(false)}
-      onSubmit={(event) => {
-        event.preventDefault()
-        if (indicators.some(({ code }) => filledMarks[code] === undefined)) return
-        if (isConfirming) run({ params, body: { marks: filledMarks, reasons } }).catch(() => {})
-        setConfirming(!isConfirming)
-      }}
+      onSend={confirmOrSubmit}
+      renderError={(message) => (refused.length > 0 ? rejections : message)}
     >
       <div className="apart">
         <h3>{t('sessions.pad.title')}</h3>
@@ -98,32 +103,22 @@ export function ScoringPad({ params, session, code: current, refetch }: Props) {
               {level && <small>{t(schemeText(level.words))}</small>}
             </MarkField>
             {(needsReason || Boolean(reasons[code])) && (
-              <label className="session-ask">
-                <span>{t(needsReason ? 'sessions.pad.whyExtreme' : 'sessions.reason')}</span>
-                <input
-                  required={needsReason}
-                  maxLength={300}
-                  value={reasons[code] ?? ''}
-                  onChange={({ target }) => write({ reasons: { [code]: target.value } })}
-                />
-              </label>
+              <InlineField
+                className="session-ask"
+                label={t(needsReason ? 'sessions.pad.whyExtreme' : 'sessions.reason')}
+                name={`reasons.${code}`}
+                required={needsReason}
+                maxLength={300}
+                value={reasons[code] ?? ''}
+                onChange={(reason) => write({ reasons: { [code]: reason } })}
+              />
             )}
           </div>
         )
       })}
-      {refused.length > 0 ? rejections : <SessionErrorMessage problem={problem} />}
       <p className={isConfirming ? 'wait' : 'quiet'} role="status">
         {t(isConfirming ? 'sessions.pad.sure' : 'sessions.pad.blind')}
       </p>
-      <button
-        type="submit"
-        className={isConfirming || session.state === 'SCORING' ? 'button' : 'button outline'}
-        disabled={busy}
-        // The second click of a double click must not count as confirmation.
-        onClick={(event) => event.detail > 1 && event.preventDefault()}
-      >
-        {t(isConfirming ? 'sessions.pad.giveSure' : 'sessions.pad.give')}
-      </button>
-    </form>
+    </InlineForm>
   )
 }

@@ -1,5 +1,5 @@
 /** Session components shared by experts, units and the office. */
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useId, useState } from 'react'
 import { sessionStates } from '#contract/appraisal/assessments'
 import { sessionSteps, standings } from '#contract/appraisal/sessions'
 import { formatPoints } from '#rules'
@@ -115,6 +115,7 @@ interface MarkProps {
 /** An input for a mark, in the points of its indicator. The text is reformatted only when it is valid and loses focus. */
 export function MarkField({ label, weight, mark, onChange, children }: MarkProps) {
   const t = useT()
+  const errorId = useId()
   const [typed, setTyped] = useState<string>()
   const isInvalid = typed !== undefined && typed !== '' && parseMark(typed, weight) === null
   return (
@@ -131,6 +132,7 @@ export function MarkField({ label, weight, mark, onChange, children }: MarkProps
           placeholder={`0–${formatPoints(weight)}`}
           required
           aria-invalid={isInvalid}
+          aria-describedby={isInvalid ? errorId : undefined}
           value={typed ?? (mark === null ? '' : formatMark(mark, weight))}
           onChange={({ target: { value } }) => {
             setTyped(value)
@@ -139,7 +141,11 @@ export function MarkField({ label, weight, mark, onChange, children }: MarkProps
           onBlur={() => isInvalid || setTyped(undefined)}
         />
       </label>
-      {isInvalid && <p className="bad">{t('sessions.pad.between', { weight: formatPoints(weight) })}</p>}
+      {isInvalid && (
+        <p id={errorId} className="bad">
+          {t('sessions.pad.between', { weight: formatPoints(weight) })}
+        </p>
+      )}
     </>
   )
 }
