@@ -42,16 +42,21 @@ export function forgetResponses(before: number): void {
   for (const [key, { receivedAt }] of responses) if (receivedAt < before) responses.delete(key)
 }
 
-/** Answers a read without the server: with its last response, unless a pull or a command has changed the cache's answer since. */
+/** Answers a read without the server: with its last response and the pending commands, unless the cache's answer has changed since. */
 export function findNewestAnswer(operation: Operation, request: CacheRequest): unknown {
   const cached = visibleCache().answer(operation, request)
   const last = responses.get(responseKeyOf(operation, request))
   if (last === undefined || !offlineFilter.shows({ postId: currentPostId() })) return cached
-  if (operation.id !== getGathering.id) return JSON.stringify(cached) === last.cached ? last.response : cached
-  // Pending commands can be applied to any version of a gathering.
-  if (JSON.stringify(cacheWith([]).answer(operation, request)) !== last.cached) return cached
-  const gathering = last.response as GatheringDetail
-  return visibleCache().gathering(gathering.id, request.params ?? {}, gathering)
+  const { params = {} } = request
+  const isCacheUnchanged = JSON.stringify(cacheWith([]).answer(operation, request)) === last.cached
+  if (operation.id === getGathering.id) {
+    const gathering = last.response as GatheringDetail
+    return isCacheUnchanged ? visibleCache().gathering(gathering.id, params, gathering) : cached
+  }
+  const updated = visibleCache().applyPending(operation.id, params, last.response)
+  if (updated !== last.response) return isCacheUnchanged ? updated : cached
+  // A list of gatherings is built from the cache, so only the cache's answer can show a pending command.
+  return JSON.stringify(cached) === last.cached ? last.response : cached
 }
 
 /** Tabs notify each other after they queue, send or pull data. */

@@ -1,5 +1,6 @@
 /** Runs the real sync loop, transport and client. The network and IndexedDB are replaced. */
 import { afterEach, describe, expect, test, vi } from 'vitest'
+import { listMyCases, openMyCase } from '#contract/core/cases'
 import { getGathering, notifyGathering } from '#contract/party-life/meetings'
 import { keyOf } from '#contract/portal/sync'
 import type { CacheEntry, PendingCommand } from './syncProtocol.ts'
@@ -156,6 +157,20 @@ describe('on a hanging line', () => {
     const command = { id: 'notice', seq: 1, params, postId: null, deviceAt: new Date().toISOString(), offsetMs: null }
     setSyncState({ waiting: [{ ...command, operation: notifyGathering.id, body: undefined }] })
     expect(await readWhileHanging()).toMatchObject({ title: 'received', state: 'NOTIFIED' })
+  })
+
+  test('a pending application is added to the last list of cases', async () => {
+    const { signIn, cached } = await createSyncLoop([])
+    const { findNewestAnswer, rememberResponse } = await import('./accountStore.ts')
+    const { setSyncState } = await import('./syncState.ts')
+    const entry = { operation: listMyCases.id, params: {}, query: {}, answer: { items: [{ id: 'cached' }] } }
+    cached.set(keyOf(entry), entry)
+    vi.stubGlobal('fetch', async () => apiResponse({ entries: [], held: null, cursor: '' }))
+    await signIn()
+    rememberResponse(listMyCases, {}, { items: [{ id: 'received' }] })
+    const command = { id: 'apply', seq: 1, params: { caseId: 'pending' }, postId: null, deviceAt: new Date().toISOString(), offsetMs: null }
+    setSyncState({ waiting: [{ ...command, operation: openMyCase.id, body: { procedure: 'wish', version: 1, answers: {} } }] })
+    expect(findNewestAnswer(listMyCases, {})).toMatchObject({ items: [{ id: 'pending' }, { id: 'received' }] })
   })
 
   test('a read returns the cache once another tab has changed it', async () => {

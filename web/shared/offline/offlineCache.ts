@@ -57,7 +57,7 @@ export class OfflineCache {
       case meOperation.id:
         return this.#me()
       default:
-        return this.#changed(operation.id, params, this.#exact(operation.id, params, query) ?? this.#exact(operation.id, params, {}))
+        return this.applyPending(operation.id, params, this.#exact(operation.id, params, query) ?? this.#exact(operation.id, params, {}))
     }
   }
 
@@ -65,8 +65,8 @@ export class OfflineCache {
     return this.#kept.get(this.#postId)?.get(keyOf({ operation, params, query }))?.answer
   }
 
-  /** Applies pending commands to a cached response. */
-  #changed(operation: string, params: Record<string, string>, known: unknown): unknown {
+  /** Applies the updates of optimisticUpdates.ts to a response. Returns `known` itself if none concerns it. */
+  applyPending(operation: string, params: Record<string, string>, known: unknown): unknown {
     const requestKey = keyOf({ operation, params })
     return this.#waiting
       .flatMap((command) => optimisticUpdatesFor(command, (id, where) => this.#exact(id, where, {})))
@@ -77,7 +77,9 @@ export class OfflineCache {
   /** Returns the optimistic response to a command, for the record types in optimisticUpdates.ts. */
   answerTo(command: PendingCommand): unknown {
     const [first] = optimisticUpdatesFor(command, (id, where) => this.#exact(id, where, {}))
-    return first === undefined ? undefined : this.#changed(first.operation, first.params, this.#exact(first.operation, first.params, {}))
+    return first === undefined
+      ? undefined
+      : this.applyPending(first.operation, first.params, this.#exact(first.operation, first.params, {}))
   }
 
   /** The current user is the same under every post, so search them all. */
