@@ -13,7 +13,6 @@ import { isOfflineEnabled, ConsoleOfflineSync } from './core/cases/counter/offli
 import { Frame } from './frame/Frame.tsx'
 import { findInitialPost } from './frame/initialPost.ts'
 import { ThemeProvider } from './frame/ThemeProvider.tsx'
-import { clearAllDrafts } from '../shared/form/draft.ts'
 import { ToastProvider } from './ui/toast.tsx'
 
 const FirstRun = lazy(async () => ({ default: (await import('./administration/setup/FirstRun.tsx')).FirstRun }))
@@ -42,7 +41,6 @@ export function Console({ around: Around = Fragment }: { around?: ComponentType<
     <ThemeProvider>
       <SessionGate
         face="console"
-        onSignOut={clearAllDrafts}
         prefers={(post, _index, posts) => post === findInitialPost(posts)}
         signInNotice={needsSetup && <p className="note">{t('console.needsSetup')}</p>}
       >

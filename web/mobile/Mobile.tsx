@@ -3,14 +3,12 @@ import { type ReactElement, type ReactNode, Suspense, useEffect, useState } from
 import { Link, Redirect, Route, Switch, useSearchParams } from 'wouter'
 import { DemoBanner } from '../shared/DemoBanner.tsx'
 import { isKiosk, loadLocal } from '../shared/device.ts'
-import { clearAllDrafts } from '../shared/form/draft.ts'
 import { useT } from '../shared/i18n.ts'
 import { lazyPage } from '../shared/lazyPage.ts'
 import { LocalRules } from '../shared/localRules.ts'
 import { OrganisationPostScope, type Post, SessionGate } from '../shared/session.tsx'
 import { Loading } from '../shared/states.tsx'
 import { Background } from './Background.tsx'
-import { DraftOwner } from './DraftOwner.ts'
 import { features } from './features.ts'
 import { Home, VisitorHome } from './home/Home.tsx'
 import { Icon } from './ui/Icon.tsx'
@@ -92,10 +90,8 @@ function SignedInRoutes(): ReactElement {
     <SessionGate
       face="mobile"
       prefers={hasPhoneWork}
-      onSignOut={clearAllDrafts}
       renderVisitor={(signInPage, hasEnded) => <VisitorRoutes signInPage={signInPage} hasEnded={hasEnded} />}
     >
-      <DraftOwner />
       <DemoBanner />
       <LocalRules />
       {!isKiosk && <SyncStatusBar />}

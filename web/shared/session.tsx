@@ -6,7 +6,7 @@ import { type QueryClient, useQueryClient } from '@tanstack/react-query'
 import { Logo } from './branding.tsx'
 import { clearOfflineData, onSignedOut, onStaffSignInNeeded, type Problem, setPostOverride, countPendingCommands } from './client.ts'
 import { saveLocal, loadLocal } from './device.ts'
-import { clearAllDrafts } from './form/draft.ts'
+import { claimDrafts, clearAllDrafts } from './form/draft.ts'
 import { useT } from './i18n.ts'
 import { prefetchOperation, useAction, useOperation } from './query.ts'
 import { hasSmsCodes, type Me, type Post, type Session, SessionContext, useSession } from './sessionContext.ts'
@@ -85,13 +85,11 @@ interface SessionGateProps {
   signInNotice?: ReactNode
   /** Renders the app for a visitor. `hasEnded` is true if this device had a session and the user did not sign out here. */
   renderVisitor?: (signInPage: ReactNode, hasEnded: boolean) => ReactNode
-  /** Called after the user has signed out here. */
-  onSignOut?: () => void
   children: ReactNode
 }
 
 /** Renders its children for a signed-in user, and otherwise the sign-in page. */
-export function SessionGate({ face, prefers, signInNotice, renderVisitor, onSignOut, children }: SessionGateProps) {
+export function SessionGate({ face, prefers, signInNotice, renderVisitor, children }: SessionGateProps) {
   const queries = useQueryClient()
   const [signedOut, setSignedOut] = useState(() => !mayBeSignedIn())
   const [hadAccount] = useState(() => loadLocal('account') !== null)
@@ -140,6 +138,7 @@ export function SessionGate({ face, prefers, signInNotice, renderVisitor, onSign
     return (
       <SplashScreen>{request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}</SplashScreen>
     )
+  claimDrafts(me.accountId)
   const session: Session = {
     me,
     post,
@@ -157,7 +156,6 @@ export function SessionGate({ face, prefers, signInNotice, renderVisitor, onSign
     setWarned(false)
     if (!(await trySignOut(() => signOutAction.run({})))) return
     setSignedOutHere(true)
-    onSignOut?.()
     clearAllDrafts()
     await clearOfflineData()
     queries.clear()

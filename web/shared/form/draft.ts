@@ -5,6 +5,9 @@ import type { Edit } from '../questions.ts'
 
 const prefix = 'yigongli.draft.'
 
+/** The account that is signed in. It is stored with its drafts. */
+let owner: string | undefined
+
 function loadDraft(name: string): unknown {
   try {
     const stored = sessionStorage.getItem(prefix + name)
@@ -18,6 +21,7 @@ function storeDraft(name: string, value: unknown): void {
   try {
     if (value === null) sessionStorage.removeItem(prefix + name)
     else sessionStorage.setItem(prefix + name, JSON.stringify(value))
+    if (value !== null && owner !== undefined) sessionStorage.setItem(`${prefix}owner`, JSON.stringify(owner))
   } catch {
     // Without storage, the draft still lives in memory while the page is open.
   }
@@ -58,6 +62,12 @@ export function clearAllDrafts(): void {
   } catch {
     // Storage is unavailable, so there is nothing to clear.
   }
+}
+
+/** Clears the tab's drafts if another account wrote them, as after a session that ended without a sign-out. Call it before pages render. */
+export function claimDrafts(accountId: string): void {
+  if ((loadDraft('owner') ?? accountId) !== accountId) clearAllDrafts()
+  owner = accountId
 }
 
 export interface Draft<Value> extends Edit<Value> {

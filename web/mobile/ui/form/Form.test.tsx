@@ -41,7 +41,7 @@ test('signing out deletes the drafts', async () => {
 
 test('a user does not get the drafts of the tab’s previous user', async () => {
   await render('/study/questions', member)
-  sessionStorage.setItem('yigongli.draft.owner', crypto.randomUUID())
+  sessionStorage.setItem('yigongli.draft.owner', JSON.stringify(crypto.randomUUID()))
   sessionStorage.setItem('yigongli.draft.study.question.', JSON.stringify({ text: question }))
   expect(await findQuestion()).toBe('')
 })

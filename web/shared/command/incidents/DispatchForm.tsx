@@ -6,7 +6,7 @@ import { type DispatchUnit, getIncident, listDispatchUnits, putCommandStep, putI
 import { call } from '../../client.ts'
 import { newId } from '../../device.ts'
 import { InlineField, InlineForm } from '../../form/InlineForm.tsx'
-import { useAccountDraft } from '../../form/useAccountDraft.ts'
+import { useDraft } from '../../form/draft.ts'
 import { translate, useT } from '../../i18n.ts'
 import { useAsyncAction, useOperation } from '../../query.ts'
 import { useDebounced } from '../../useDebounced.ts'
@@ -38,7 +38,7 @@ export function DispatchForm({ target, subject, assignmentCount = 0, preselected
   const [seenAssignments, setSeenAssignments] = useState(assignmentCount)
   const [chosen, setChosen] = useState(preselected)
   const [search, setSearch] = useState('')
-  const draft = useAccountDraft(`dispatch.${target.id}`, { text: '' })
+  const draft = useDraft(`dispatch.${target.id}`, { text: '' })
   const { text } = draft.value
   const q = useDebounced(search.trim(), 200)
   const found = useOperation(listDispatchUnits, { query: { areaCode: subject.areaCode, ...(q && { q }) } }, { keep: true }).data?.items

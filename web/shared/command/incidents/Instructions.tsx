@@ -13,7 +13,7 @@ import { dayOf, formatDateTime, timeOf } from '../../dates.ts'
 import { newId } from '../../device.ts'
 import { InlineField, InlineForm } from '../../form/InlineForm.tsx'
 import { ProblemMessage } from '../../form/ProblemMessage.tsx'
-import { useAccountDraft } from '../../form/useAccountDraft.ts'
+import { useDraft } from '../../form/draft.ts'
 import { useLanguage, useT } from '../../i18n.ts'
 import { useAction } from '../../query.ts'
 import { Countdown } from './IncidentSummary.tsx'
@@ -36,7 +36,7 @@ export function InstructionForm({
   const t = useT()
   const action = useAction(putInstruction)
   const [instructionId] = useState(newId)
-  const draft = useAccountDraft(`instruction.${target.id}`, { text: '' })
+  const draft = useDraft(`instruction.${target.id}`, { text: '' })
   const { text } = draft.value
   const [deadline, setDeadline] = useState(defaultDeadline)
   const body = { target, unitId: unit.id, text, dueAt: `${deadline.slice(0, 16)}:00+08:00` }
@@ -79,7 +79,7 @@ export function InstructionForm({
 function ReplyForm({ instructionId, onClose }: { instructionId: string; onClose: () => void }): ReactElement {
   const t = useT()
   const action = useAction(replyToInstruction)
-  const draft = useAccountDraft(`instructionReply.${instructionId}`, { text: '' })
+  const draft = useDraft(`instructionReply.${instructionId}`, { text: '' })
   function close(): void {
     draft.clear()
     onClose()

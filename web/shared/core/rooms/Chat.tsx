@@ -4,7 +4,7 @@ import { putMessage, roomParts } from '#contract/core/rooms'
 import { formatTime } from '../../dates.ts'
 import { newId } from '../../device.ts'
 import { InlineField, InlineForm } from '../../form/InlineForm.tsx'
-import { useAccountDraft } from '../../form/useAccountDraft.ts'
+import { useDraft } from '../../form/draft.ts'
 import { useLanguage } from '../../i18n.ts'
 import type { RoomContext } from './seat.ts'
 import { useT } from './translations.ts'
@@ -13,7 +13,7 @@ export function Chat({ here: { seat, room, act } }: { here: RoomContext }) {
   const t = useT()
   const language = useLanguage()
   const list = useRef<HTMLDivElement>(null)
-  const draft = useAccountDraft(`chat.${seat.seatId}`, { id: '', text: '' })
+  const draft = useDraft(`chat.${seat.seatId}`, { id: '', text: '' })
   const last = room.messages.at(-1)?.id
   useEffect(() => void (last && list.current?.scrollTo(0, list.current.scrollHeight)), [last])
   async function send() {

@@ -4,7 +4,7 @@ import { deleteAssetComment, listAssetComments, putAssetComment } from '#contrac
 import { newId } from '../../device.ts'
 import { InlineField, InlineForm } from '../../form/InlineForm.tsx'
 import { ProblemMessage } from '../../form/ProblemMessage.tsx'
-import { useAccountDraft } from '../../form/useAccountDraft.ts'
+import { useDraft } from '../../form/draft.ts'
 import { useT } from '../../i18n.ts'
 import { useAction, useOperation } from '../../query.ts'
 import { Failed } from '../../states.tsx'
@@ -27,7 +27,7 @@ export function AssetComments({ organisationId, assetId, seconds, onSeek }: Asse
   const adding = useAction(putAssetComment)
   const deleting = useAction(deleteAssetComment)
   // The time mark is fixed by the first character, because the film plays on while the reviewer types.
-  const draft = useAccountDraft(`assetComment.${assetId}`, { id: '', atSeconds: seconds, text: '' })
+  const draft = useDraft(`assetComment.${assetId}`, { id: '', atSeconds: seconds, text: '' })
 
   async function submit(): Promise<void> {
     const { id: commentId, ...body } = draft.value

@@ -6,7 +6,7 @@ import { newId } from '../../device.ts'
 import { type ConflictLabels, EditConflict } from '../../form/EditConflict.tsx'
 import { InlineField, type InlineFieldProps, InlineForm } from '../../form/InlineForm.tsx'
 import { ProblemMessage } from '../../form/ProblemMessage.tsx'
-import { useAccountDraft } from '../../form/useAccountDraft.ts'
+import { useDraft } from '../../form/draft.ts'
 import { useT } from '../../i18n.ts'
 import { useAsyncAction } from '../../query.ts'
 import type { Edit } from '../../questions.ts'
@@ -56,7 +56,7 @@ interface DuesFormProps<Value> {
 export function DuesForm<Value extends object>({ act, ready, send, onDone, draftName, conflict, children }: DuesFormProps<Value>) {
   const form = useRef<HTMLFormElement>(null)
   const [id, setId] = useState(newId)
-  const draft = useAccountDraft<Record<string, string>>(`dues.${draftName ?? ''}`, {})
+  const draft = useDraft<Record<string, string>>(`dues.${draftName ?? ''}`, {})
   const action = useAsyncAction(async (fields: FormData) => {
     await send((name) => (fields.get(name) as string | null)?.trim() ?? '', id)
     draft.clear()

@@ -3,7 +3,7 @@ import { type ReactElement, useId, useState } from 'react'
 import { addDays, countAllocatable, proposeAllocation, validateAllocation } from '#rules'
 import { dayOf } from '../../dates.ts'
 import { InlineField } from '../../form/InlineForm.tsx'
-import { useAccountDraft } from '../../form/useAccountDraft.ts'
+import { useDraft } from '../../form/draft.ts'
 import { useT } from '../../i18n.ts'
 import { CalculationNotes, ChipMultiSelect, CountInput, ElectionForm, SingleSelect, type SubmitProps } from './controls.tsx'
 import type { Congress, Election } from './translations.ts'
@@ -84,7 +84,7 @@ export function RemovalForm({
   draftName,
 }: CongressFormProps & { draftName: string }): ReactElement {
   const t = useT()
-  const draft = useAccountDraft(draftName, { memberId: '', removalReason: '' })
+  const draft = useDraft(draftName, { memberId: '', removalReason: '' })
   const { memberId, removalReason } = draft.value
   return (
     <ElectionForm

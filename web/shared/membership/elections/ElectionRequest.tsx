@@ -16,7 +16,7 @@ import {
 import { dayOf } from '../../dates.ts'
 import { newId } from '../../device.ts'
 import { InlineField } from '../../form/InlineForm.tsx'
-import { useAccountDraft } from '../../form/useAccountDraft.ts'
+import { useDraft } from '../../form/draft.ts'
 import { dynamicKey, useLocalize, useT } from '../../i18n.ts'
 import { useAction, useOperation } from '../../query.ts'
 import { Failed, Loading } from '../../states.tsx'
@@ -64,7 +64,7 @@ function RequestForm({ organisationId, outlook }: { organisationId: string; outl
     deputy: what === 'TERM' && led.deputy,
   })
   const [isCongressChosen, setCongressChosen] = useState(false)
-  const draft = useAccountDraft(`electionRequest.${organisationId}`, { reason: '' })
+  const draft = useDraft(`electionRequest.${organisationId}`, { reason: '' })
   const { reason } = draft.value
   const [caseId] = useState(newId)
   const { run, busy, problem } = useAction(openCase)

@@ -11,7 +11,7 @@ import { formatDate } from '../../../dates.ts'
 import { newId } from '../../../device.ts'
 import { InlineField, InlineForm } from '../../../form/InlineForm.tsx'
 import { ProblemMessage } from '../../../form/ProblemMessage.tsx'
-import { useAccountDraft } from '../../../form/useAccountDraft.ts'
+import { useDraft } from '../../../form/draft.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
 import { useAction, useOperation } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
@@ -27,7 +27,7 @@ type Params = {
 function AppealForm({ params: { organisationId, sessionId }, number, code }: { params: Params; number: number; code: string }) {
   const t = useT()
   const action = useAction(openCase)
-  const draft = useAccountDraft(`appeal.${sessionId}.${number}.${code}`, { grounds: '' })
+  const draft = useDraft(`appeal.${sessionId}.${number}.${code}`, { grounds: '' })
   /** Null while the form is closed. */
   const [caseId, setCaseId] = useState(() => (draft.changed ? newId() : null))
   if (caseId === null)
