@@ -22,8 +22,8 @@ const fields: Record<string, string> = {
   'warnings.listWarnings': 'areaName',
 }
 
-/** Their `name` is a film's title. */
-const withoutPinyin = ['terminals.listPlayTotals']
+/** Their `name` is an organisation's full name, while a province is searched by the pinyin of short names, or a film's title. */
+const withoutPinyin = ['identity.findPlaces', 'terminals.listPlayTotals']
 
 /** These list other rows or none without a search. */
 const firstSearches: Record<string, string> = {
