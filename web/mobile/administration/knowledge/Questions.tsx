@@ -35,7 +35,7 @@ export function AskPage(): ReactElement {
   const [area, setArea] = useState(loadLastArea)
   const [questionId, setQuestionId] = useState(newId)
   const given = searchParams.get('q') ?? ''
-  const form = useDraft(`knowledge.question.${given}`, { text: given })
+  const form = useDraft(`askedQuestion.${given}`, { text: given })
   const { text } = form.value
   const { run, busy, problem } = useAction(askSuperior)
   const request = usePagedOperation(listAskedQuestions, { query: {} })
@@ -118,7 +118,7 @@ function ReplySheet({ question, onEscalated, onClose }: ReplySheetProps): ReactE
   const t = useT()
   const action = useAction(replyToQuestion)
   const escalation = useAction(escalateQuestion)
-  const form = useDraft(`knowledge.reply.${question.id}`, emptyReply(question))
+  const form = useDraft(`questionReply.${question.id}`, emptyReply(question))
   const params = { questionId: question.id }
   const busy = action.busy || escalation.busy
   const escalate = async (): Promise<void> => onEscalated((await escalation.run({ params, body: {} })).officeName)
