@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { navigate } from 'wouter/use-browser-location'
 import { registerMyself } from '#contract/party-life/floating'
 import mobile from '../../../shared/i18n/zh/mobile.json'
-import { initialSyncState, setSyncState, type SyncState } from '../../../shared/offline/syncState.ts'
+import { setSyncState, type SyncState } from '../../../shared/offline/syncState.ts'
 import { fill, press, setUpPages } from '../../../test/renderPages.tsx'
 import { features } from '../../features.ts'
 import { Mobile } from '../../Mobile.tsx'
@@ -50,10 +50,10 @@ test('a rejected offline command focuses its invalid field once, and lets the us
   const body = { reason: 'WORK', destination: { areaCode: '440000000000', fixed: false }, outOn: '2020-01-01' }
   const act = { id: 'command', operation: registerMyself.id, params: { registrationId: crypto.randomUUID() }, body }
   const problem = { code: 'INVALID', status: 422, title: { zh: '', en: '' }, fields: [{ path: 'body.outOn', message: '日期过早' }] }
-  setSyncState({ open: true, told: [{ act, receipt: { outcome: 'REFUSED', problem } }] as unknown as SyncState['told'] })
-  onTestFinished(() => setSyncState(initialSyncState))
   await render('/floating', member)
   const other = await screen.findByLabelText<HTMLInputElement>(/预计返回日期/)
+  setSyncState({ told: [{ act, receipt: { outcome: 'REFUSED', problem } }] as unknown as SyncState['told'] })
+  onTestFinished(() => setSyncState({ told: [] }))
   await expect.poll(() => document.activeElement?.getAttribute('aria-invalid')).toBe('true')
   other.focus()
   await fill(/预计返回日期/, '2030-01-01')
