@@ -1,6 +1,6 @@
 /** Form drafts in sessionStorage. A draft survives a reload of the tab and stays until the server confirms the save. */
 import { useRef, useState } from 'react'
-import { newId } from '../device.ts'
+import { isKiosk, newId } from '../device.ts'
 import type { Edit } from '../questions.ts'
 
 const prefix = 'yigongli.draft.'
@@ -18,6 +18,8 @@ function loadDraft(name: string): unknown {
 }
 
 function storeDraft(name: string, value: unknown): void {
+  // A kiosk's next visitor uses the same tab.
+  if (isKiosk) return
   try {
     if (value === null) sessionStorage.removeItem(prefix + name)
     else sessionStorage.setItem(prefix + name, JSON.stringify(value))

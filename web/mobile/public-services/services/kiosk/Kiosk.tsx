@@ -6,7 +6,6 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { Router } from 'wouter'
 import { me, signOut } from '#contract/portal/identity'
 import { call } from '../../../../shared/client.ts'
-import { clearAllDrafts } from '../../../../shared/form/draft.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { openDrafts } from '../../../../shared/offline/drafts.ts'
 import { useOperation } from '../../../../shared/query.ts'
@@ -46,7 +45,6 @@ function lockDownBrowser(signal: AbortSignal): void {
 async function endVisit(): Promise<void> {
   if (document.body.hidden === true) return
   document.body.hidden = true
-  clearAllDrafts()
   const controller = new AbortController()
   setTimeout(() => controller.abort(), signOutTimeoutMilliseconds)
   await call(signOut, { query: { terminal: 'shared' } }, controller.signal).catch(() => {})
