@@ -9,19 +9,14 @@ import {
   Appointment,
   Away,
   ConflictDeclaration,
-  conflictGrounds,
-  Draw,
   expertFields,
   ExpertHours,
   ExpertReply,
-  expertStates,
   Field,
   Former,
   Frame,
   intBetween,
   Panels,
-  PanelUnit,
-  PoolExpert,
 } from './panelSchemas.ts'
 
 export * from './myAssessing.ts'
