@@ -137,7 +137,6 @@ function GapForm({ gap, memberId, organisationId, onDone }: { gap: Gap; memberId
     <DuesForm act={t('dues.write')} draftName={`gap.${memberId}`} conflict={{ edit, labels }} send={send} onDone={onDone}>
       <DuesField
         label={labels.settledUntil.label}
-        name="items.0.settledUntil"
         optional
         value={settledUntil}
         onChange={(month) => edit.change({ settledUntil: month })}
@@ -145,14 +144,7 @@ function GapForm({ gap, memberId, organisationId, onDone }: { gap: Gap; memberId
       />
       {settledUntil !== '' && <DuesField label={t('dues.gap.reason')} name="reason" value={decision?.reason ?? ''} />}
       {settledUntil !== until && (
-        <DuesField
-          label={labels.monthly}
-          name="items.0.monthly"
-          type="money"
-          optional
-          value={monthly}
-          onChange={(amount) => edit.change({ monthly: amount })}
-        />
+        <DuesField label={labels.monthly} type="money" optional value={monthly} onChange={(amount) => edit.change({ monthly: amount })} />
       )}
     </DuesForm>
   )
