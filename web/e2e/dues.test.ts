@@ -1,6 +1,7 @@
 /** A dues clerk settles earlier arrears, records months paid on paper and returns a prepayment on the phone. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { putPaperPayment } from '#contract/membership/dues'
 import { changeMemberStatus } from '#modules/directory/members'
 import { demoId, findNode } from '#modules/directory/organisations'
 import { insert, transact } from '#platform'
@@ -89,6 +90,13 @@ test('the clerk checks the months that a member spent in a branch without a ledg
 
   await phone.getByText('登记线下已交').click()
   await phone.getByLabel('线下已交至').selectOption('')
+  // Another device corrects the month while the form is open.
+  const body = { settledUntil: monthAfter(month, -2), reason: '纸质台账第7页', version: 1 }
+  await clerk.call(putPaperPayment, { params: { organisationId: branch.id, memberId }, body })
+  await phone.getByRole('button', { name: '保存' }).click()
+  await phone.getByText('该记录已被他人修改').waitFor()
+  await saveScreenshot(phone, 'dues-conflict')
+  await phone.getByRole('button', { name: '保留我的版本' }).click()
   await phone.getByRole('button', { name: '保存' }).click()
   await phone.getByText('：纸质台账第7页').waitFor({ state: 'detached' })
   expect(await fetchPaidUntil()).toBe(paper.paidUntil)
