@@ -66,7 +66,7 @@ function FirstSteps({ token, areas, onCreated }: { token: string; areas: readonl
   const t = useT()
   const today = useToday()
   const draft = useDraft<Values>(
-    'setup.firstRun',
+    'firstRun',
     {
       areaPath: [],
       kind: 'LOCAL_COMMITTEE',

@@ -45,7 +45,7 @@ export function TopSettings({ organisationId, checklist: { organisation } }: { o
 function GoLiveForm({ params, saved }: { params: { organisationId: string }; saved: ReturnsOf<typeof getGoLiveDay> }) {
   const t = useT()
   const saving = useAction(putGoLiveDay)
-  const draft = useDraft('setup.goLive', saved)
+  const draft = useDraft('goLiveDay', saved)
   const [isSaved, setSaved] = useState(false)
   return (
     <Form
@@ -79,7 +79,7 @@ function BrandingForm({ params, saved }: { params: { organisationId: string }; s
     setSaved(true)
   })
   const saveLogo = (change: () => Promise<unknown>) => void saving.run(change).catch(() => {})
-  const draft = useDraft('setup.branding', {
+  const draft = useDraft('branding', {
     displayName: saved.displayName ?? t('shared.name'),
     brandColour: saved.brandColour ?? defaultBrandColour,
     version: saved.displayNameVersion,

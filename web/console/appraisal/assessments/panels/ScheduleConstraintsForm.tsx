@@ -62,6 +62,8 @@ export function ScheduleConstraintsForm({ params, held, onSend, onDone }: Panels
   const formerError = (n: number, name: string) => solving.problem?.of(`body.former.${n}.${name}`)
   const changeFormer = (n: number, part: Partial<Body['former'][number]>) =>
     setFormer(former.map((each, at) => (at === n ? { ...each, ...part } : each)))
+  const countField = (name: 'reading' | 'talk' | 'pause' | 'rooms', most: number) =>
+    ({ type: 'count', label: t(`panels.frame.${name}`), most, sentAs: `frame.${name}` }) as const
   const times = (
     <>
       <h2>{t('panels.frame.title', { units: held.units.length })}</h2>
@@ -106,10 +108,10 @@ export function ScheduleConstraintsForm({ params, held, onSend, onDone }: Panels
       keepsDraft
       intro={times}
       fields={{
-        reading: { type: 'count', label: t('panels.frame.reading'), most: 120, sentAs: 'frame.reading' },
-        talk: { type: 'count', label: t('panels.frame.talk'), most: 240, sentAs: 'frame.talk' },
-        pause: { type: 'count', label: t('panels.frame.pause'), most: 60, sentAs: 'frame.pause' },
-        rooms: { type: 'count', label: t('panels.frame.rooms'), most: 20, sentAs: 'frame.rooms' },
+        reading: countField('reading', 120),
+        talk: countField('talk', 240),
+        pause: countField('pause', 60),
+        rooms: countField('rooms', 20),
       }}
       toldBelow={{ former: t('panels.frame.how') }}
       conflictLabels={{
