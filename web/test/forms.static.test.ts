@@ -13,6 +13,12 @@ const sources = globSync('*/**/*.{ts,tsx}', { cwd: web })
 const baseFormUsers: Readonly<Record<string, string>> = {
   'it is a shared form component': `
     console/ui/field/Form.tsx mobile/ui/form/Form.tsx shared/form/InlineForm.tsx shared/form/SearchForm.tsx`,
+  'it renders the forms of the procedure engine, with their own fields and drafts': `
+    console/core/cases/CaseForm.tsx console/core/cases/counter/CounterForm.tsx`,
+  'it merges another user’s edit topic by topic': `
+    console/party-life/meetings/gathering/Minutes.tsx console/party-life/meetings/gathering/Plan.tsx`,
+  'a live preview and the confirmation stand beside its fields': `
+    console/directory/organisations/changes/ChangeForm.tsx`,
 }
 
 const hasFormElement = (code: string): boolean => /(?<!`)<form[\s>/]|createElement\(\s*'form'/.test(code)
@@ -54,8 +60,8 @@ test('only BaseForm has a form element; use the app’s Form, InlineForm or Sear
   expect(listFiles(hasFormElement)).toEqual(['shared/form/BaseForm.tsx'])
 })
 
-test('only the console’s Form uses antd’s Form', () => {
-  expect(listFiles(usesAntdForm)).toEqual(['console/ui/field/Form.tsx'])
+test('no file uses antd’s Form', () => {
+  expect(listFiles(usesAntdForm)).toEqual([])
 })
 
 test('only the listed files import BaseForm', () => {

@@ -5,7 +5,6 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency, permissionsOf } from '#contract/roles'
 import { nameDots } from '#modules/directory/members'
 import {
-  contains,
   type Context,
   createMatcher,
   findFewIds,

@@ -60,7 +60,7 @@ async function narrowScope(ctx: Context, scope: Scope, under: string | undefined
   return new Scope(node.path)
 }
 
-const toTyped = (search: string): string => normalizeTypedPinyin(search.replaceAll(/\s+/g, ''))
+const toTyped = (words: string): string => normalizeTypedPinyin(words.replaceAll(/\s+/g, ''))
 
 function isOfKind(kind: Query['kind']) {
   if (kind === undefined) return sql`true`

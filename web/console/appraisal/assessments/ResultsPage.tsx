@@ -11,7 +11,7 @@ import { bandOf, formatPoints } from '#rules'
 import '../../../shared/appraisal/assessments/assessed/results.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useT, translate } from '../../../shared/i18n.ts'
+import { useT, translate } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { dateText } from '../../ui/dates.ts'
@@ -42,7 +42,7 @@ const stateBadge = ({ state }: Unit) => <StatusBadge tone={tones[state]}>{transl
 export const ResultsPage = () => <WithAssessment>{(chosen) => <UnitResults {...chosen} />}</WithAssessment>
 
 function UnitResults(chosen: SelectedAssessment) {
-  const [t, language] = [useT(), useLanguage()]
+  const t = useT()
   const request = useOperation(listResults, { params: chosen.params })
   const columns: Column<Unit>[] = [
     { key: 'unit', title: t('results.unit'), cell: ({ unitName }) => placeName(unitName) },

@@ -18,7 +18,7 @@ export async function listChanges(
   { id, county, path }: Node,
   query: QueryOf<typeof listMemberChanges>,
 ): Promise<ReturnsOf<typeof listMemberChanges>> {
-  const { q, memberId, changeId } = query
+  const { memberId, changeId } = query
   const wantedId =
     changeId === undefined
       ? memberId
