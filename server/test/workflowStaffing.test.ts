@@ -215,8 +215,14 @@ test('the last approver’s post cannot be ended, shortened or postponed', async
   }
   await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() + 9 where id = ${admin.postId}`))
   expect(await taskKinds(security)).toContain('identity.handOver')
-  await appoint('APPROVER', '吴审批')
+  const { accountId } = await appoint('APPROVER', '吴审批')
   expect(await taskKinds(security)).not.toContain('identity.handOver')
+  // A successor whose account is not in use does not count.
+  const setDeceased = (isDeceased: boolean) =>
+    testApp.inside((ctx) => ctx.query(sql`update platform.account set is_deceased = ${isDeceased} where id = ${accountId}`))
+  await setDeceased(true)
+  expect(await taskKinds(security)).toContain('identity.handOver')
+  await setDeceased(false)
   await security.call(endPost, { params: postOf(admin) })
 })
 

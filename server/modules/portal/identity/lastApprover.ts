@@ -1,6 +1,16 @@
 /** Protects the posts without which no further post could be granted, or no change approved. */
 import { holds, roles, rolesWith } from '#contract/roles'
-import { type Context, DomainError, isLastApprover, type Post, type Services, sql, type Task, type TaskSource } from '#platform'
+import {
+  type Context,
+  DomainError,
+  isAccountInUseSql,
+  isLastApprover,
+  type Post,
+  type Services,
+  sql,
+  type Task,
+  type TaskSource,
+} from '#platform'
 
 const describeLoss = (role: Post['role']) =>
   role === 'APPROVER'
@@ -34,8 +44,9 @@ export const listExpiryTasks: TaskSource = async (ctx) => {
     select p.id, p.role, p.until_day as until, a.name from platform.post p join platform.account a on a.id = p.account_id
     where ${isApprover} and p.until_day between platform.today() and platform.today() + ${warningDays}::int and (
       select count(distinct account_id) filter (where p.role <> 'APPROVER' or role = any(${rolesWith('agree:change')}::text[])) < 2
-        or not bool_or(role = 'SECURITY_ADMIN') from platform.post
-      where ${isApprover} and from_day <= p.until_day + 1 and (until_day is null or until_day > p.until_day))`)
+        or not bool_or(role = 'SECURITY_ADMIN') from platform.post successor
+      where ${isApprover} and from_day <= p.until_day + 1 and (until_day is null or until_day > p.until_day)
+        and (select ${isAccountInUseSql(sql`successor.role`)} from platform.account a where a.id = successor.account_id))`)
   return expiring.map(({ id, role, until, name }): Task => ({
     key: `identity.handOver ${id}`,
     kind: 'identity.handOver',
