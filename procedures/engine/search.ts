@@ -37,7 +37,7 @@ export const buildSearchKeys = (name: LocalizedText, about?: LocalizedText, spel
  * Returns matches ranked by: name equals the query, name starts with it, name contains every word, description contains every word. Ties keep their order.
  */
 export function searchByKeys<T>(items: readonly T[], query: string, getKeys: (item: T) => SearchKeys): T[] {
-  const [normalizedQuery, words] = [normalize(query), query.split(/\s+/).map(normalize)]
+  const [normalizedQuery, words] = [normalize(query), query.split(/[\s，、]+/).map(normalize)]
   const [exactMatches, prefixMatches, nameMatches, descriptionMatches]: [T[], T[], T[], T[]] = [[], [], [], []]
   for (const item of items) {
     const { names, about } = getKeys(item)

@@ -56,6 +56,7 @@ test.each([
   ['wz', ['王喆']],
   ['maitiaili', ['买买提·艾力']],
   ["xi'an", ['西安']],
+  ["shan'xiao'mei", ['单晓梅']],
   ['dangzhang', []],
   ['an'.repeat(20), []],
   [' ', rows.map(([name]) => name)],

@@ -30,7 +30,7 @@ export const normalizeTypedPinyin = (typed: string): string =>
     .replaceAll(/[Ａ-Ｚａ-ｚ]/g, (letter) => letter.normalize('NFKC'))
     .replaceAll(/([ln])ü/gi, '$1v')
     .replace(/^(l)yu/i, '$1v')
-    .replaceAll(/(?<=[a-z])['’＇](?=[aeo])/gi, '')
+    .replaceAll(/(?<=[a-z])['’＇](?=[a-z])/gi, '')
 
 const listSyllablesStartingWith = (letters: string): string[] => [...loadSyllables().keys()].filter((one) => one.startsWith(letters))
 

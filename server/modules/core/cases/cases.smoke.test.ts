@@ -344,6 +344,8 @@ test('a case opened at the counter can be tracked by its number and receipt code
     (await people.town.call(contract.listCases, { params: { organisationId: offices.town }, query: { q } })).items.map(({ id }) => id)
   expect(await search(number)).toEqual([caseId])
   expect(await search('盘阿')).toEqual([caseId])
+  const { words } = await testApp.stranger.call(contract.followCase, { params: { number }, secret })
+  expect(await search(`pana ${words.zh}`)).toEqual([caseId])
   expect(await search('19800000001')).toContain(caseId)
 })
 

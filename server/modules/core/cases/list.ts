@@ -343,17 +343,16 @@ const maxCasesToDecrypt = 500
 const agencySearchDays = 366
 
 /**
- * Returns the ids of this office's cases whose listed answers or concerned persons match the search.
+ * Returns the ids of this office's cases that `filterCases` finds among the newest.
  * @param from cases before this date are skipped, because the page is already full without them
  */
 async function searchAnswers(ctx: Context, services: Keys, node: Node, searchText: string, from?: string): Promise<string[]> {
   const first = isAgency(node) ? addDays(dayOf(ctx.now), -agencySearchDays) : '-infinity'
-  const rows = await ctx.query(sql<Pick<CaseListRow, 'id' | 'county' | 'procedure' | 'version'> & { names: string[] }>`
-    select k.id, k.county, k.procedure, k.version, array(select c.name from cases.concerned c where c.county = k.county and c.case_id = k.id) as names
+  const rows = await ctx.query(sql<Pick<CaseListRow, 'id' | 'county' | 'procedure' | 'version'> & { name: string }>`
+    select k.id, k.county, k.procedure, k.version, array_to_string(array(select c.name from cases.concerned c where c.county = k.county and c.case_id = k.id), ' ') as name
     from cases.turn t ${joinCase()}
     where t.node_id = ${node.id} and t.first and t.since >= greatest(${from ?? null}::date, ${first}::date) order by t.since desc limit ${maxCasesToDecrypt}`)
-  const matches = createMatcher(searchText)
-  return [...rows.filter(({ names }) => matches({ names })).map(({ id }) => id), ...(await matchAnswers(ctx, services, rows, searchText))]
+  return (await filterCases(ctx, services, rows, searchText)).map(({ id }) => id)
 }
 
 /** Lists the cases of an office and the levels below it, newest first. */
@@ -370,22 +369,26 @@ async function listCasesWithin(
   const numbered = matchByNumber(services, searchText)
   if (numbered !== undefined) return listNewestCases(ctx, sql`${isReadable} and ${numbered}`, page)
   const rows = await listNewestCases(ctx, isReadable, { ...page, limit: maxCasesToDecrypt }, openedOn)
-  const ids = await matchAnswers(ctx, services, rows, searchText)
-  const matches = createMatcher(searchText)
-  return rows.filter(({ id, name }) => ids.includes(id) || matches({ names: [name] }))
+  return filterCases(ctx, services, rows, searchText)
 }
 
-async function matchAnswers(
+/** A text answer of at most this many characters may be a name, as in a booking. */
+const maxNameLength = 4
+
+/** Keeps the cases that match the search by the person's name, the procedure's name and the listed answers. */
+async function filterCases<Row extends Pick<CaseListRow, 'id' | 'county' | 'procedure' | 'version' | 'name'>>(
   ctx: Context,
   services: Keys,
-  rows: Parameters<typeof loadListedAnswers>[2],
+  rows: readonly Row[],
   searchText: string,
-): Promise<string[]> {
+): Promise<Row[]> {
   const matches = createMatcher(searchText)
-  return [...(await loadListedAnswers(ctx, services, rows))].flatMap(([id, answers]) => {
-    const values = Object.values(answers)
-    const names = values.filter(isChosen).map(({ name }) => name)
-    return matches({ names, texts: values.filter((value) => typeof value === 'string') }) ? [id] : []
+  const listed = await loadListedAnswers(ctx, services, rows)
+  return rows.filter(({ id, name, procedure, version }) => {
+    const answers = Object.values(listed.get(id) ?? {})
+    const texts = answers.filter((answer) => typeof answer === 'string')
+    const names = [name, ...answers.filter(isChosen).map((chosen) => chosen.name), ...texts.filter((text) => text.length <= maxNameLength)]
+    return matches({ names, texts: [getProcedureDefinition(procedure, version).words.zh, ...texts] })
   })
 }
 
