@@ -1,6 +1,7 @@
 import { SearchOutlined } from '@ant-design/icons'
 import { Input } from 'antd'
 import { useEffect, useState } from 'react'
+import { useComposedInput } from '../../../shared/portal/search/useComposedInput.ts'
 
 const debounceMilliseconds = 200
 
@@ -11,10 +12,11 @@ interface SearchFieldProps {
   maxLength?: number
 }
 
-/** Searches when the user pauses typing, or immediately on Enter. */
+/** Searches when the user pauses typing, or immediately on Enter. It waits for an input method to finish. */
 export function SearchField({ label, value, onSearch, maxLength = 40 }: SearchFieldProps) {
   const [typed, setTyped] = useState(value)
   const [isTyping, setTyping] = useState(false)
+  const text = useComposedInput(typed, setTyped)
   const [lastValue, setLastValue] = useState(value)
   // A link to the current page can change the search text from outside.
   if (value !== lastValue) {
@@ -35,10 +37,9 @@ export function SearchField({ label, value, onSearch, maxLength = 40 }: SearchFi
       aria-label={label}
       placeholder={label}
       prefix={<SearchOutlined aria-hidden />}
-      value={typed}
+      {...text}
       allowClear
       maxLength={maxLength}
-      onChange={(event) => setTyped(event.target.value)}
       onFocus={() => setTyping(true)}
       onBlur={() => setTyping(false)}
       onPressEnter={() => onSearch(typed)}

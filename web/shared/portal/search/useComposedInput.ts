@@ -1,7 +1,9 @@
 import { type ComponentProps, useState } from 'react'
 
+type ComposedInputProps = Pick<ComponentProps<'input'>, 'value' | 'onChange' | 'onCompositionStart' | 'onCompositionEnd'>
+
 /** Props for a text input that reports only finished text: the letters that an input method is still composing stay in the field. */
-export function useComposedInput(value: string, onChange: (text: string) => void): ComponentProps<'input'> {
+export function useComposedInput(value: string, onChange: (text: string) => void): ComposedInputProps {
   const [draft, setDraft] = useState<string>()
   return {
     value: draft ?? value,
