@@ -1,10 +1,11 @@
 /** Enters or corrects one year. The calendar below the form shows the draft. */
 import { Alert, Button, Input } from 'antd'
 import { useState } from 'react'
+import { flushSync } from 'react-dom'
 import { putHolidaySchedule } from '#contract/directory/holidays'
 import { type HolidaySchedule, holidayScheduleProblems, parseHolidayNotice } from '#rules'
 import { byRow } from '../../../shared/form/mergeRows.ts'
-import { type TranslationKey, useLocalize, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { refreshInstallation } from '../../../shared/installation.ts'
 import { useAction } from '../../../shared/query.ts'
 import { DayField } from '../../ui/field/DayField.tsx'
@@ -20,6 +21,8 @@ interface ScheduleFormProps {
   version: number
   onClose: () => void
 }
+
+const isEmpty = (value: string): boolean => value.trim() === ''
 
 /** In the draft an empty string is a value that has not been typed yet. */
 export function ScheduleForm({ organisationId, initial, version, onClose }: ScheduleFormProps) {
@@ -44,14 +47,12 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
     ),
     workdays: byRow<string>(t('holidays.workdays'), [String], String),
   }
-  const isComplete = [source, ...holidays.flatMap(({ name, from, until }) => [name, from, until]), ...workdays].every(
-    (value) => value.trim() !== '',
-  )
+  const isComplete = [...holidays.flatMap(({ name, from, until }) => [name, from, until]), ...workdays].every((value) => !isEmpty(value))
   const problems = isComplete ? holidayScheduleProblems(draft).map(({ sentence }) => localize(sentence)) : [t('holidays.incomplete')]
 
   async function save() {
-    setSubmitted(true)
-    if (problems.length > 0) return
+    flushSync(() => setSubmitted(true))
+    if (problems.length > 0) return document.querySelector<HTMLElement>('.holiday-row [aria-invalid="true"]')?.focus()
     const body = { source, holidays, workdays, version: draft.version }
     // The schedules are not a query, so they must be refreshed here after a conflict too.
     await saving.run({ params: { organisationId, year: String(year) }, body }).finally(refreshInstallation)
@@ -69,6 +70,7 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
         keepsDraft
         intro={<PasteNotice year={year} onRead={(read) => change({ ...read, source: read.source || source })} />}
         fields={{ source: { type: 'text', label: t('holidays.source'), hint: t('holidays.sourceHint'), longest: 120, wide: true } }}
+        errors={{ source: isEmpty(source) && t('holidays.sourceMissing') }}
         conflictLabels={labels}
         action={saving}
         submitLabel={t('holidays.save')}
@@ -76,8 +78,8 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
         onSend={save}
         onLeave={onClose}
       >
-        <HolidayRows holidays={holidays} onChange={(next) => change({ holidays: next })} />
-        <WorkdayRows workdays={workdays} onChange={(next) => change({ workdays: next })} />
+        <HolidayRows marksErrors={submitted} rows={holidays} onChange={(next) => change({ holidays: next })} />
+        <WorkdayRows marksErrors={submitted} rows={workdays} onChange={(next) => change({ workdays: next })} />
         {(submitted || isComplete) &&
           [...new Set(problems)].map((text) => (
             <Alert key={text} type="error" showIcon style={{ background: 'var(--surface)' }} title={text} />
@@ -106,19 +108,29 @@ function PasteNotice({ year, onRead }: { year: number; onRead: (schedule: Holida
 
 type Holidays = HolidaySchedule['holidays']
 
-function HolidayRows({ holidays, onChange }: { holidays: Holidays; onChange: (holidays: Holidays) => void }) {
+interface RowsProps<Rows> {
+  rows: Rows
+  marksErrors: boolean
+  onChange: (rows: Rows) => void
+}
+
+function HolidayRows({ rows: holidays, marksErrors, onChange }: RowsProps<Holidays>) {
   const t = useT()
   return (
     <>
       <h2>{t('holidays.daysOff')}</h2>
       {holidays.map((holiday, index) => {
         const set = (part: Partial<typeof holiday>) => onChange(holidays.with(index, { ...holiday, ...part }))
-        const label = (key: TranslationKey) => ({ 'aria-label': `${t(key)} ${index + 1}`, placeholder: t(key) })
+        const propsOf = (part: keyof typeof holiday) => ({
+          'aria-label': `${t(`holidays.${part}`)} ${index + 1}`,
+          'aria-invalid': marksErrors && (isEmpty(holiday[part]) || (part === 'until' && holiday.until < holiday.from)),
+          placeholder: t(`holidays.${part}`),
+        })
         return (
           <div key={index} className="holiday-row">
-            <Input {...label('holidays.name')} value={holiday.name} maxLength={20} onChange={({ target }) => set({ name: target.value })} />
-            <DayField {...label('holidays.from')} value={holiday.from || null} onDay={(day) => set({ from: day ?? '' })} />
-            <DayField {...label('holidays.until')} value={holiday.until || null} onDay={(day) => set({ until: day ?? '' })} />
+            <Input {...propsOf('name')} value={holiday.name} maxLength={20} onChange={({ target }) => set({ name: target.value })} />
+            <DayField {...propsOf('from')} value={holiday.from || null} onDay={(day) => set({ from: day ?? '' })} />
+            <DayField {...propsOf('until')} value={holiday.until || null} onDay={(day) => set({ until: day ?? '' })} />
             <Button type="link" onClick={() => onChange(holidays.filter((_, other) => other !== index))}>
               {t('holidays.remove')}
             </Button>
@@ -132,7 +144,7 @@ function HolidayRows({ holidays, onChange }: { holidays: Holidays; onChange: (ho
   )
 }
 
-function WorkdayRows({ workdays, onChange }: { workdays: string[]; onChange: (workdays: string[]) => void }) {
+function WorkdayRows({ rows: workdays, marksErrors, onChange }: RowsProps<string[]>) {
   const t = useT()
   return (
     <>
@@ -141,6 +153,7 @@ function WorkdayRows({ workdays, onChange }: { workdays: string[]; onChange: (wo
         <div key={index} className="holiday-row">
           <DayField
             aria-label={`${t('holidays.workdays')} ${index + 1}`}
+            aria-invalid={marksErrors && isEmpty(workday)}
             value={workday || null}
             onDay={(day) => onChange(workdays.with(index, day ?? ''))}
           />
