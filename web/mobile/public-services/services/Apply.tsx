@@ -7,6 +7,7 @@ import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { getShown } from '#contract/core/publicCases'
 import type { Answers } from '#procedures'
 import { guideForOwnCase, type Guide, prefillFromPublished, newSecret, withoutQuestion } from '../../../shared/core/cases/caseAnswers.ts'
+import type { Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { ElectionRequest } from '../../../shared/membership/elections/lazy.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
@@ -143,10 +144,13 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
   })
   const known = from?.known ?? (number === undefined ? prefillFromPublished(about, guide.code) : { number })
   const [secret] = useState(newSecret)
-  const change = (next: Draft) => {
-    opening.reset()
+  const keep = (next: Draft) => {
     setDraft(next)
     saveDraft(me.accountId, name, next)
+  }
+  const change = (next: Draft) => {
+    opening.reset()
+    keep(next)
   }
   const before = submittedCasePaths.get(name)
   if (before !== undefined && new URLSearchParams(search).has('q') && loadDraft(me.accountId, name) === null)
@@ -183,7 +187,9 @@ function ApplicationForm({ guide, about, from, applied }: ApplicationFormProps) 
           await (organisationId === undefined
             ? openAsSelf.run({ params: { caseId }, body })
             : openAsOrganisation.run({ params: { organisationId, caseId }, body: { ...body, strictDates: true } }))
-        } catch {
+        } catch (error) {
+          // Another tab has sent this draft. Without a new id, every later application would be refused too.
+          if ((error as Problem).code === 'ID_TAKEN') keep({ ...draft, caseId: newId() })
           return
         }
         saveDraft(me.accountId, name, null)

@@ -15,12 +15,14 @@ export function PersonInputs({ definition, value, error, onChange, offerSelf }: 
   const person = (value ?? emptyPerson) as Person
   const inputs = bindPerson(person, onChange)
   const isSelf = person.name === me.name
+  // Numbers that were typed under another name are not the user's.
+  const self = { ...(person.name.trim() === '' ? person : emptyPerson), name: me.name }
   const isPhoneError = person.name.trim() !== '' && checkIdentityNumber(person.identityNumber).ok
   return (
     <fieldset className="card question kinds">
       <legend>{definition.label}</legend>
       {offerSelf && (
-        <button type="button" className="text" onClick={() => onChange(isSelf ? emptyPerson : { ...person, name: me.name })}>
+        <button type="button" className="text" onClick={() => onChange(isSelf ? emptyPerson : self)}>
           {isSelf ? t('mobile.services.forAnother') : t('mobile.services.forMe')}
         </button>
       )}
