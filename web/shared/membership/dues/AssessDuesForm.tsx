@@ -107,7 +107,6 @@ export function AssessDuesForm({ book, organisationId, onDone }: LedgerProps & {
       <DuesForm
         act={t('dues.assess.act', { count: items.length })}
         ready={items.length > 0}
-        draftName={`assess.${organisationId}`}
         send={async (field, batchId) => {
           await call(putAssessments, { params: { organisationId, batchId }, body: { items, reason: field('reason') || undefined } })
           if (items.length === rows.length) onDone()
@@ -156,7 +155,6 @@ export function ReassessDuesForm({ account, organisationId }: { account: Account
       title={t('dues.assess.change')}
       act={t('dues.assess.changeAct')}
       ready={item !== undefined}
-      draftName={`reassess.${account.memberId}`}
       send={(field, batchId) =>
         call(putAssessments, {
           params: { organisationId, batchId },

@@ -134,7 +134,7 @@ function GapForm({ gap, memberId, organisationId, onDone }: { gap: Gap; memberId
     return call(putGapDecisions, { params: { organisationId }, body: { items: [item], reason: field('reason') || undefined } })
   }
   return (
-    <DuesForm act={t('dues.write')} draftName={`gap.${memberId}`} conflict={{ edit, labels }} send={send} onDone={onDone}>
+    <DuesForm act={t('dues.write')} conflict={{ edit, labels }} send={send} onDone={onDone}>
       <DuesField
         label={labels.settledUntil.label}
         optional

@@ -55,14 +55,7 @@ function LetterCorrectionForm({ params, letter, onDone }: FormProps) {
           month: months(later.until),
         })
   return (
-    <DuesForm
-      act={t('dues.write')}
-      ready={isChanged}
-      draftName={`letter.${params.memberId}`}
-      conflict={{ edit, labels }}
-      send={send}
-      onDone={onDone}
-    >
+    <DuesForm act={t('dues.write')} ready={isChanged} conflict={{ edit, labels }} send={send} onDone={onDone}>
       <DuesField
         label={labels.paidUntil.label}
         name="paidUntil"

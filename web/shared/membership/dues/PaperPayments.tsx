@@ -70,7 +70,7 @@ function PaperPaymentForm({ account, organisationId, onDone }: PaperPaymentProps
   }
   const isUnchanged = settledUntil === paperPayment?.settledUntil
   return (
-    <DuesForm act={t('dues.write')} draftName={`paperPayment.${memberId}`} conflict={{ edit, labels }} send={send} onDone={onDone}>
+    <DuesForm act={t('dues.write')} conflict={{ edit, labels }} send={send} onDone={onDone}>
       {uncheckedMonths && <p className="wait">{t('dues.paper.check', { months: months(uncheckedMonths.from, uncheckedMonths.until) })}</p>}
       <DuesField
         label={labels.settledUntil.label}

@@ -45,7 +45,7 @@ interface DuesFormProps<Value> {
    */
   send: (field: (name: string) => string, id: string) => Promise<unknown>
   onDone?: () => void
-  /** Keeps the reason or note as a draft under this name. */
+  /** Keeps the reason or note as a draft under this name. Omit it if amounts or months are prefilled: the draft would look complete. */
   draftName?: string
   /** For a record with a version: shows a conflict with another user's edit in place of the error. */
   conflict?: { edit: Edit<Value>; labels: ConflictLabels<Value> }
