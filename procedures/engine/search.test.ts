@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { buildSearchKeys, searchByKeys } from './search.ts'
 
-test.each(['身份证丢了', '身份证丢失', '身份证 坏了', '身份证、坏了'])('%s finds a formally worded service', (query) => {
+test.each(['身份证丢了', '身份证丢失', '身份证 坏了', '身份证、坏了', '身份证丢了！'])('%s finds a formally worded service', (query) => {
   const descriptions = ['身份证丢失或损毁的，可申请补领。', '身份证到期的，可申请换领。']
   const found = searchByKeys(descriptions, query, (zh) => buildSearchKeys({ zh: '办证', en: '' }, { zh, en: '' }))
   expect(found).toEqual([descriptions[0]])

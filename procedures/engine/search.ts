@@ -1,8 +1,12 @@
 /** Searches services by Chinese characters, pinyin or initials. Shared by the server, the phone and offline counters. */
 import type { LocalizedText } from '#rules'
 
-/** Converts to lower case and removes spaces and the apostrophes that an input method puts between syllables. */
-const normalize = (text: string) => text.replaceAll(/[\s'’]/g, '').toLowerCase()
+/** Removes width, case, spaces and punctuation, unless the text has nothing else. */
+const normalize = (text: string) =>
+  text
+    .normalize('NFKC')
+    .replaceAll(/[\s\p{P}]/gu, '')
+    .toLowerCase() || text.trim()
 
 /** What people type for the formal terms of the service guides. */
 const everydayWords = Object.entries({ 丢失: '丢了', 损毁: '坏了', 就医: '看病', 子女: '孩子', 儿童: '孩子', 新生儿: '孩子' })

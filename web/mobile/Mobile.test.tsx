@@ -186,3 +186,12 @@ describe('the amount that a township has set', () => {
     expect(await screen.findAllByText(amount)).not.toEqual([])
   })
 })
+
+test('the roster finds a member by pinyin, and says when it finds none', async () => {
+  await render('/members', '李阿普')
+  await screen.findByText('白云芬')
+  await fill('搜索姓名', 'panwenliang')
+  await expect.poll(() => textsOf('.rows li span').join()).toMatch(/^盘文亮[^,]*$/)
+  await fill('搜索姓名', '龘')
+  await screen.findByText('未找到该党员')
+})

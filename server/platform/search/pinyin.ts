@@ -69,7 +69,10 @@ const toCharacterClass = (syllables: readonly string[]): string =>
 export function toPinyinPattern(search: string, { initials = true } = {}): string | undefined {
   const letters = normalizeTypedPinyin(search.replaceAll(/\s/g, '')).toLowerCase()
   if (letters.length > maxLetters || !/^[a-z]+$/.test(letters)) return undefined
-  const spellings = [...splitIntoSyllables(letters), ...(initials && letters.length > 1 ? readAsInitials(letters) : [])]
+  const splits = splitIntoSyllables(letters)
+  // Four letters or more that read as pinyin, such as zhang, are hardly initials.
+  const mayBeInitials = initials && letters.length > 1 && (letters.length < 4 || splits.length === 0)
+  const spellings = [...splits, ...(mayBeInitials ? readAsInitials(letters) : [])]
   // The dot is that of names such as 买买提·艾力.
   const patterns = spellings.map((spelling) => spelling.map(toCharacterClass).join('[·•・]?'))
   return patterns.length === 0 ? undefined : `(?:${patterns.join('|')})`

@@ -104,7 +104,7 @@ function searchConditions(node: Node, typed: string): RawBuilder<unknown>[] {
   // The added condition changes no result. It selects the nearly empty index member_latin_initials.
   const byInitials = /[iuv]/.test(letters) ? sql`${initials} and m.initials ~ '[iuv]'` : initials
   // No index has a character's other readings, so they are tried only among the few members of a part of a county.
-  const pattern = isBelowCounty(node) ? toPinyinPattern(typed, { initials: false }) : undefined
+  const pattern = isBelowCounty(node) ? toPinyinPattern(typed) : undefined
   const byName = pattern === undefined ? name : sql`(${name} or m.plain ~ ${`^${pattern}`})`
   return [byPinyin, ...otherPinyin.map((range) => sql`${range} and ${byInitials}`), sql`${byName} and not ${byPinyin} and not ${initials}`]
 }

@@ -294,6 +294,7 @@ describe('searching', () => {
       return [...items.map(({ name, joinedOn }) => [name, joinedOn]), ...(next === null ? [] : await read({ ...query, cursor: next }))]
     }
     expect((await read({ sort: '-name' })).map(([name]) => name)).toEqual(['尉乐乙', '尉乐甲', '尉乐丁', '尉乐丙'])
+    expect(await read({ q: 'yyj' })).toEqual([['尉乐甲', null]])
     expect((await read({ sort: 'joinedOn' })).map(([, day]) => day)).toEqual(['2011-07-01', '2012-07-01', null, null])
     expect((await read({ sort: '-joinedOn' })).map(([, day]) => day)).toEqual(['2012-07-01', '2011-07-01', null, null])
   })

@@ -3,6 +3,7 @@
  * filter changes, so that a second tap hits the same person.
  */
 import { type ReactNode, useState } from 'react'
+import { containsWords } from '#search'
 import { participationStates } from '#contract/party-life/participations'
 import { useNameSummary } from '../../useNameSummary.ts'
 import { useT } from '../../i18n.ts'
@@ -31,7 +32,7 @@ export function useRollFilter<R extends Row>(rows: readonly R[]): { shown: reado
   const [q, setQ] = useState('')
   if (rows.length <= maxUnfilteredRows) return { shown: rows, finder: null }
   const typed = q.trim()
-  const shown = rows.filter(({ memberId, name }) => (typed === '' ? chosen.ids.has(memberId) : name.includes(typed)))
+  const shown = rows.filter(({ memberId, name }) => (typed === '' ? chosen.ids.has(memberId) : containsWords([name], typed)))
   return {
     shown,
     finder: (
