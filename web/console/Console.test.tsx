@@ -160,19 +160,19 @@ describe('concurrent edits', () => {
 
 describe('导出 of a list', () => {
   /** Opens a list whose first page has two rows, and presses 导出. @param laterPage answers in place of the server, after the first page */
-  async function startExport(path: string, laterPage?: (signal: AbortSignal) => Promise<Response>) {
+  async function startExport(path: string, laterPage?: (signal: AbortSignal) => Promise<Response>, user = '周丽萍') {
     const files: File[] = []
     const spies = [
       vi.spyOn(URL, 'createObjectURL').mockImplementation((file) => `blob:${files.push(file as File)}`),
       vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue(),
     ]
     onTestFinished(() => spies.forEach((spy) => spy.mockRestore()))
-    await render(path, '周丽萍')
+    await render(path, user)
     const send = fetch
     vi.stubGlobal('fetch', (url: string, init: RequestInit) =>
       url.includes('cursor=')
         ? (laterPage?.(init.signal as AbortSignal) ?? send(url, init))
-        : send(url.replace('limit=100', 'limit=2'), init),
+        : send(url.replace(/limit=(100|50)\b/, 'limit=2'), init),
     )
     await findElement('.rows-more', '加载更多')
     await click(await findElement('.list-toolbar button', /^导出$/))
@@ -204,6 +204,20 @@ describe('导出 of a list', () => {
     expect(wanted.length).toBeGreaterThan(2)
     const rows = await readRows(await startExport(`/console/o/${params.organisationId}/duties?view=all&keyword=${keyword}`))
     expect(rows).toEqual(wanted.map(() => expect.stringContaining(keyword)))
+  })
+
+  test('summarises a case that is not loaded, with its answers and ISO dates', async () => {
+    const recorder = await signInApi('白云芬', 'RECORDER')
+    const owner = { memberId: recorder.memberId, name: '白云芬' }
+    const problems = ['路灯不亮', '水渠漏水', '围墙开裂']
+    const dueOn = addDays(dayOf(new Date()), 1)
+    for (const problem of problems) {
+      const params = { organisationId: demoId('branch', '隔界村'), caseId: crypto.randomUUID() }
+      const answers = { year: dayOf(new Date()).slice(0, 4), problem, measure: '维修', owner, dueOn }
+      await recorder.call(cases.openCase, { params, body: { procedure: 'rectification', version: 1, answers } })
+    }
+    const rows = await readRows(await startExport('/console/cases?view=all', undefined, '李阿普'))
+    expect(problems.map((problem) => rows.find((row) => row.includes(problem)))).toEqual(problems.map(() => expect.stringContaining(dueOn)))
   })
 
   test('past the read quota keeps what was read, and marks the file as incomplete', async () => {

@@ -8,7 +8,6 @@ import { FormError } from '../../console/ui/field/FormError.tsx'
 import { DataTable } from '../../console/ui/list/DataTable.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
-import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
 import { useList } from '../../console/ui/list/useList.ts'
 import { usePermission } from '../../console/ui/permissions.ts'
 import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
@@ -38,8 +37,13 @@ export function BatchesPage() {
       adds={{ words: t('batches.add') }}
       idOf={({ id }) => id}
       columns={[
-        { key: 'title', title: t('batches.name'), cell: ({ title }) => <b>{title}</b> },
-        { key: 'counts', title: t('batches.people'), cell: (batch) => t('batches.counts', batch) },
+        { key: 'title', title: t('batches.name'), isBold: true, cell: ({ title }) => title },
+        {
+          key: 'counts',
+          title: t('batches.people'),
+          cell: (batch) => t('batches.counts', batch),
+          exportAs: { [t('lists.appointmentCount')]: (batch) => batch.appointments, [t('lists.removalCount')]: (batch) => batch.removals },
+        },
         { key: 'byName', title: t('batches.byName'), hideWhenNarrow: true, cell: ({ byName }) => byName },
         {
           key: 'createdAt',
@@ -106,9 +110,8 @@ function BatchDetail({ params }: { params: { organisationId: string; batchId: st
                 {
                   key: 'state',
                   title: t('batches.state'),
-                  cell: ({ state, isOpen, document }) => (
-                    <StatusBadge tone={document !== null ? 'ok' : isOpen ? 'wait' : 'calm'}>{t(state)}</StatusBadge>
-                  ),
+                  cell: ({ state }) => t(state),
+                  tone: ({ isOpen, document }) => (document !== null ? 'ok' : isOpen ? 'wait' : 'calm'),
                 },
               ]}
             />

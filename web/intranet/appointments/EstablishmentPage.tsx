@@ -8,8 +8,8 @@ import type { ReturnsOf } from '#contract/operation'
 import { levels } from '#contract/intranet/personnel'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
-import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
-import type { Column } from '../../console/ui/list/DataTable.tsx'
+import type { ListColumn } from '../../console/ui/list/DataTable.tsx'
+import { statusCell } from '../../console/ui/list/renderCell.tsx'
 import { newId } from '../../shared/device.ts'
 import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
@@ -90,10 +90,10 @@ export function EstablishmentPage() {
   )
 }
 
-function useColumns(all: readonly PositionRow[]): Column<PositionRow>[] {
+function useColumns(all: readonly PositionRow[]): ListColumn<PositionRow>[] {
   const t = useT()
   return [
-    { key: 'title', title: t('appointments.position'), cell: ({ title }) => <b>{title}</b> },
+    { key: 'title', title: t('appointments.position'), isBold: true, cell: ({ title }) => title },
     { key: 'level', title: t('appointments.level'), cell: ({ level }) => t(levels.words[level]), hideWhenNarrow: true },
     {
       key: 'above',
@@ -106,16 +106,12 @@ function useColumns(all: readonly PositionRow[]): Column<PositionRow>[] {
     {
       key: 'vacant',
       title: t('appointments.standing'),
-      cell(row) {
+      ...statusCell((row) => {
         const count = countVacancies(row)
-        if (row.abolishedOn !== null) return <StatusBadge tone="calm">{t('appointments.abolished')}</StatusBadge>
-        if (count === 0) return <StatusBadge tone="ok">{t('appointments.full')}</StatusBadge>
-        return (
-          <StatusBadge tone={count > 0 ? 'wait' : 'bad'}>
-            {t(count > 0 ? 'appointments.vacant' : 'appointments.over', { count: Math.abs(count) })}
-          </StatusBadge>
-        )
-      },
+        if (row.abolishedOn !== null) return ['calm', t('appointments.abolished')]
+        if (count === 0) return ['ok', t('appointments.full')]
+        return count > 0 ? ['wait', t('appointments.vacant', { count })] : ['bad', t('appointments.over', { count: -count })]
+      }),
     },
   ]
 }

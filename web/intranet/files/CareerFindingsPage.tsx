@@ -32,13 +32,19 @@ export function CareerFindingsPage() {
       above={watermark !== undefined && items.every(({ id }) => id !== openId) && <Watermark text={watermark} />}
       idOf={({ id }) => id}
       columns={[
-        { key: 'name', title: t('dossier.name'), cell: ({ name }) => <b>{name}</b> },
-        { key: 'problem', title: t('dossier.findings.problem'), cell: ({ problem }) => <span className="finding-text">{t(problem)}</span> },
+        { key: 'name', title: t('dossier.name'), isBold: true, cell: ({ name }) => name },
+        {
+          key: 'problem',
+          title: t('dossier.findings.problem'),
+          cell: ({ problem }) => <span className="finding-text">{t(problem)}</span>,
+          value: ({ problem }) => t(problem),
+        },
         {
           key: 'repair',
           title: t('dossier.findings.repair'),
           hideWhenNarrow: true,
           cell: ({ repair }) => <span className="finding-text">{t(repair ?? 'dossier.findings.byHand')}</span>,
+          value: ({ repair }) => t(repair ?? 'dossier.findings.byHand'),
         },
       ]}
       panes={{

@@ -11,8 +11,7 @@ import { usePermission } from '../../console/ui/permissions.ts'
 import { DescriptionList } from '../../console/ui/list/DescriptionList.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
-import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
-import type { Column } from '../../console/ui/list/DataTable.tsx'
+import type { ListColumn } from '../../console/ui/list/DataTable.tsx'
 import { dynamicKey, useLocalize, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
@@ -196,16 +195,17 @@ function DecisionForm({ params, judged: { id, name } }: ApplicationFormProps) {
   )
 }
 
-function useColumns(): Column<ReturnsOf<typeof listJudged>['items'][number]>[] {
+function useColumns(): ListColumn<ReturnsOf<typeof listJudged>['items'][number]>[] {
   const t = useT()
   const localize = useLocalize()
   return [
-    { key: 'name', title: t('judging.applicant'), cell: ({ name }) => <b>{name || '—'}</b> },
+    { key: 'name', title: t('judging.applicant'), isBold: true, cell: ({ name }) => name || '—' },
     { key: 'track', title: t('judging.track'), cell: ({ track }) => localize(track) },
     {
       key: 'state',
       title: t('judging.state'),
-      cell: ({ state }) => <StatusBadge tone={tones[state]}>{t(judgingStates.words[state])}</StatusBadge>,
+      cell: ({ state }) => t(judgingStates.words[state]),
+      tone: ({ state }) => tones[state],
     },
     { key: 'due', title: t('judging.due'), cell: ({ dueOn }) => dueOn, hideWhenNarrow: true },
     { key: 'number', title: t('judging.number'), cell: ({ number }) => number, hideWhenNarrow: true },

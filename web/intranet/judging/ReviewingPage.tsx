@@ -6,8 +6,7 @@ import { useDraft } from '../../shared/form/draft.ts'
 import { Form } from '../../console/ui/field/Form.tsx'
 import { DescriptionList } from '../../console/ui/list/DescriptionList.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
-import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
-import type { Column } from '../../console/ui/list/DataTable.tsx'
+import type { ListColumn } from '../../console/ui/list/DataTable.tsx'
 import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
@@ -135,20 +134,23 @@ function DeclareTiesForm({
   )
 }
 
-function useColumns(): Column<MyReviews['items'][number]>[] {
+function useColumns(): ListColumn<MyReviews['items'][number]>[] {
   const t = useT()
   const localize = useLocalize()
   return [
-    { key: 'text', title: t('judging.work'), cell: ({ text }) => <b>{text.length > 14 ? `${text.slice(0, 14)}…` : text}</b> },
+    {
+      key: 'text',
+      title: t('judging.work'),
+      isBold: true,
+      cell: ({ text }) => (text.length > 14 ? `${text.slice(0, 14)}…` : text),
+      value: ({ text }) => text,
+    },
     { key: 'track', title: t('judging.track'), cell: ({ track }) => localize(track), hideWhenNarrow: true },
     {
       key: 'verdict',
       title: t('judging.verdict'),
-      cell: ({ verdict }) => (
-        <StatusBadge tone={verdict === null ? 'accent' : 'ok'}>
-          {t(verdict === null ? 'judging.waited' : reviewerVerdicts.words[verdict])}
-        </StatusBadge>
-      ),
+      cell: ({ verdict }) => t(verdict === null ? 'judging.waited' : reviewerVerdicts.words[verdict]),
+      tone: ({ verdict }) => (verdict === null ? 'accent' : 'ok'),
     },
     { key: 'due', title: t('judging.due'), cell: ({ dueOn }) => dueOn, hideWhenNarrow: true },
   ]

@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { listUnits } from '#contract/intranet/cadres'
 import { levels } from '#contract/intranet/personnel'
 import { rosterColumns, rosterLimits, rosterPurposes, type RosterRow, searchCadres } from '#contract/intranet/roster'
-import type { Column } from '../../console/ui/list/DataTable.tsx'
+import type { ListColumn } from '../../console/ui/list/DataTable.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
 import { useT } from '../../shared/i18n.ts'
@@ -58,7 +58,7 @@ function RosterList(props: RosterPaneProps) {
   const request = useOperation(searchCadres, { params, query }, { keep: true })
   const { total = 0, watermark, items = [] } = request.data ?? {}
   const moreCount = Object.keys(criteria).filter((key) => !(key in filters.all)).length
-  const tableColumns: Column<RosterRow>[] = [
+  const tableColumns: ListColumn<RosterRow>[] = [
     {
       key: 'selected',
       title: t('cadreRoster.select'),
@@ -70,8 +70,9 @@ function RosterList(props: RosterPaneProps) {
           onChange={({ target }) => setSelected(target.checked ? [...selected, id] : selected.filter((each) => each !== id))}
         />
       ),
+      exportAs: {},
     },
-    { key: 'name', title: t('dossier.name'), cell: ({ name }) => <b>{name}</b> },
+    { key: 'name', title: t('dossier.name'), isBold: true, cell: ({ name }) => name },
     ...columns.map((column, n) => ({
       key: column,
       title: t(rosterColumns.words[column]),

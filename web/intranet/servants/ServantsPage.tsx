@@ -14,17 +14,19 @@ import { useToday } from '../../console/ui/field/today.ts'
 import { DescriptionList } from '../../console/ui/list/DescriptionList.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
-import { StatusBadge, type Tone } from '../../console/ui/list/StatusBadge.tsx'
-import type { Column } from '../../console/ui/list/DataTable.tsx'
+import type { Tone } from '../../console/ui/list/StatusBadge.tsx'
+import type { ListColumn } from '../../console/ui/list/DataTable.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { formatDate } from '../../shared/dates.ts'
 import { placeName } from '../../shared/directory/areas/placeName.ts'
-import { dynamicKey, useLanguage, useT } from '../../shared/i18n.ts'
+import { dynamicKey, translate, useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useFileDownload } from '../../shared/download.ts'
 import { Watermark } from '../rights/Watermark.tsx'
 import { useOffice } from './office.ts'
 import { DataTable } from '../../console/ui/list/DataTable.tsx'
+import { renderStatus, type Status, statusCell } from '../../console/ui/list/renderCell.tsx'
+import { dateText } from '../../console/ui/dates.ts'
 
 type ServantList = ReturnsOf<typeof listServants>
 type Servant = ServantList['items'][number]
@@ -100,15 +102,16 @@ export function ServantsPage() {
   )
 }
 
-function useColumns(): Column<Servant>[] {
+function useColumns(): ListColumn<Servant>[] {
   const t = useT()
   const { units } = useOffice()
+  const day = useListDay()
   return [
-    { key: 'name', title: t('servants.name'), cell: ({ name }) => <b>{name}</b> },
+    { key: 'name', title: t('servants.name'), isBold: true, cell: ({ name }) => name },
     { key: 'unit', title: t('servants.unit'), cell: ({ unitId }) => placeName(units.nameOf(unitId)), hideWhenNarrow: true },
     { key: 'office', title: t('servants.office'), cell: ({ offices }) => offices.join('，') || '—', hideWhenNarrow: true },
     { key: 'grade', title: t('servants.grade'), cell: ({ grade }) => (grade ? t(grade) : '—') },
-    { key: 'standing', title: t('servants.standing'), cell: (servant) => <PromotionStatusBadge servant={servant} /> },
+    { key: 'standing', title: t('servants.standing'), ...statusCell((servant) => describePromotion(servant, day)) },
     { key: 'retires', title: t('servants.retires'), cell: ({ retires }) => retires?.month ?? '—', hideWhenNarrow: true },
   ]
 }
@@ -151,16 +154,10 @@ function getPromotionStatus(
   return room?.met ? ['due', 'ok'] : ['full', 'wait']
 }
 
-function PromotionStatusBadge({ servant }: { servant: Servant }) {
-  const t = useT()
-  const language = useLanguage()
-  const [status, tone, day] = getPromotionStatus(servant, useListDay())
+function describePromotion(servant: Servant, today: string): Status {
+  const [status, tone, day] = getPromotionStatus(servant, today)
   const { grade } = servant.next
-  return (
-    <StatusBadge tone={tone}>
-      {t(dynamicKey(`servants.is.${status}`), { day: day && formatDate(day, language), grade: grade && t(grade) })}
-    </StatusBadge>
-  )
+  return [tone, translate(dynamicKey(`servants.is.${status}`), { day: day && dateText(day), grade: grade && translate(grade) })]
 }
 
 function ServantDetail({ servant, onCase }: { servant: Servant; onCase: (caseId: string | undefined) => void }) {
@@ -202,7 +199,7 @@ function ServantDetail({ servant, onCase }: { servant: Servant; onCase: (caseId:
         ]}
       />
       <section className="card" aria-label={t('servants.years')}>
-        <PromotionStatusBadge servant={servant} />
+        {renderStatus(describePromotion(servant, day))}
         {unfit && <p>{t(unfit)}</p>}
         <ol className="reckoning">
           {[...next.lines, ...(next.room ? [next.room.sentence] : [])].map((line) => (

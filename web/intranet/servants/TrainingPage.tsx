@@ -34,7 +34,7 @@ export function TrainingPage() {
       adds={{ words: t('servants.training.add') }}
       idOf={({ id }) => id}
       columns={[
-        { key: 'name', title: t('servants.training.name'), cell: ({ name }) => <b>{name}</b> },
+        { key: 'name', title: t('servants.training.name'), isBold: true, cell: ({ name }) => name },
         { key: 'type', title: t('servants.training.type'), hideWhenNarrow: true, cell: ({ type }) => t(type) },
         { key: 'from', title: t('dossier.from'), cell: ({ from }) => from },
         { key: 'hours', title: t('servants.training.hours'), number: true, cell: ({ hours }) => hours },

@@ -93,6 +93,8 @@ function ReceivedList(): ReactElement {
               {row.corrections.length > 0 && <StatusBadge tone="accent">{t('announcements.corrected')}</StatusBadge>}
             </>
           ),
+          value: (row) =>
+            `${t(`announcements.status.${statusOf(row)}`)}${row.corrections.length > 0 ? ` ${t('announcements.corrected')}` : ''}`,
         },
       ]}
     />
@@ -125,7 +127,8 @@ function SentList(): ReactElement {
         {
           key: 'state',
           title: t('announcements.state'),
-          cell: ({ state }) => <StatusBadge tone={stateTones[state]}>{t(announcementStates.words[state])}</StatusBadge>,
+          cell: ({ state }) => t(announcementStates.words[state]),
+          tone: ({ state }) => stateTones[state],
         },
         {
           key: 'sendAt',
@@ -140,6 +143,10 @@ function SentList(): ReactElement {
             if (state !== 'SENT') return '—'
             if (totals === null) return t('announcements.receipts.seeDetails')
             return totals.total === 0 ? t('announcements.status.readOnly') : t('announcements.receipts.progress', totals)
+          },
+          exportAs: {
+            [t('lists.signed')]: ({ state, totals }) => (state === 'SENT' ? totals?.signed : null),
+            [t('lists.toSign')]: ({ state, totals }) => (state === 'SENT' ? totals?.total : null),
           },
         },
       ]}

@@ -11,8 +11,7 @@ import { OrganisationField } from '../../ui/field/OrganisationField.tsx'
 import { KeyFigures } from '../../ui/KeyFigures.tsx'
 import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/tableProps.ts'
+import type { ListColumn } from '../../ui/list/tableProps.ts'
 import { useToast } from '../../ui/toast.tsx'
 import type { Sent } from './AudienceFields.tsx'
 
@@ -31,13 +30,14 @@ export function Receipts({ sent: { id, title, totals, isDelivering, withdrawalRe
   const query = { state: view === 'ALL' ? undefined : view, under: under ?? undefined, limit: 200 }
   const request = usePagedOperation(listAnnouncementReceipts, { params, query }, isDelivering ? { refetchInterval: 3000 } : {})
   const remind = useAction(remindAnnouncementRecipients)
-  const columns: Column<Receipt>[] = [
+  const columns: ListColumn<Receipt>[] = [
     { key: 'name', title: t('announcements.receipts.organisation'), namesRow: true, cell: (row) => placeName(row.name) },
     { key: 'parent', title: t('announcements.receipts.parent'), cell: (row) => placeName(row.parentName) },
     {
       key: 'state',
       title: t('announcements.state'),
-      cell: ({ state }) => <StatusBadge tone={tones[state]}>{t(receiptStates.words[state])}</StatusBadge>,
+      cell: ({ state }) => t(receiptStates.words[state]),
+      tone: ({ state }) => tones[state],
     },
     { key: 'by', title: t('announcements.receipts.signedBy'), cell: (row) => row.signedBy ?? '—' },
     {

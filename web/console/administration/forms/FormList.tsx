@@ -12,8 +12,9 @@ import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { useList } from '../../ui/list/useList.ts'
+import { statusCell } from '../../ui/list/renderCell.tsx'
 import { designerPath, resultsPath, useCreateForm } from './officeForm.ts'
-import { FormStateBadge } from './StateBadges.tsx'
+import { describeFormState } from './statuses.ts'
 
 /** The forms that the current office has designed. */
 export function FormList(): ReactElement {
@@ -39,9 +40,10 @@ export function FormList(): ReactElement {
           cell: ({ id, title, state }) => (
             <Link href={state === 'DRAFT' ? designerPath(id) : resultsPath(id)}>{title || t('formDesigner.untitled')}</Link>
           ),
+          value: ({ title }) => title || t('formDesigner.untitled'),
         },
         { key: 'audience', title: t('formDesigner.audience'), cell: ({ audience }) => t(formAudiences.words[audience]) },
-        { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <FormStateBadge state={state} /> },
+        { key: 'state', title: t('formDesigner.state'), ...statusCell(describeFormState) },
         { key: 'replies', title: t('formDesigner.counted'), number: true, cell: ({ replies }) => replies },
         {
           key: 'version',

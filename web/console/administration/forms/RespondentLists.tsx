@@ -7,10 +7,10 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { dateText, dateTimeText } from '../../ui/dates.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { statusCell } from '../../ui/list/renderCell.tsx'
 import { periodColumns } from './periodColumns.ts'
 import { FillPane, ReplyPane } from './ReplyPanes.tsx'
-import { ReplyStateBadge } from './StateBadges.tsx'
+import { describeReplyState } from './statuses.ts'
 
 const tones = { due: 'wait', open: 'accent', sent: 'ok' } as const
 
@@ -24,11 +24,12 @@ export function FillableForms(): ReactElement {
       empty={t('officeForms.noForms')}
       idOf={fillableKey}
       columns={[
-        { key: 'title', title: t('formDesigner.title'), cell: ({ design }) => <b>{design.title}</b> },
+        { key: 'title', title: t('formDesigner.title'), isBold: true, cell: ({ design }) => design.title },
         {
           key: 'state',
           title: t('formDesigner.state'),
-          cell: (form) => <StatusBadge tone={tones[getFillState(form)]}>{t(`officeForms.states.${getFillState(form)}`)}</StatusBadge>,
+          cell: (form) => t(`officeForms.states.${getFillState(form)}`),
+          tone: (form) => tones[getFillState(form)],
         },
         { key: 'owner', title: t('formDesigner.owner'), hideWhenNarrow: true, cell: ({ ownerName }) => placeName(ownerName) },
         { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => placeName(organisationName ?? '—') },
@@ -55,9 +56,9 @@ export function SentReplies(): ReactElement {
       empty={t('officeForms.noReplies')}
       idOf={({ id }) => id}
       columns={[
-        { key: 'title', title: t('formDesigner.title'), cell: ({ title }) => <b>{title}</b> },
+        { key: 'title', title: t('formDesigner.title'), isBold: true, cell: ({ title }) => title },
         ...periodColumns(request.data?.items),
-        { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },
+        { key: 'state', title: t('formDesigner.state'), ...statusCell(describeReplyState) },
         { key: 'sender', title: t('formDesigner.sender'), hideWhenNarrow: true, cell: ({ senderName }) => senderName },
         { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => placeName(organisationName ?? '—') },
         { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => dateTimeText(submittedAt) },

@@ -12,7 +12,6 @@ import { useSession } from '../../../shared/session.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 
 type Answer = ReturnsOf<typeof listBuiltInAnswers>['items'][number]
 
@@ -62,9 +61,8 @@ export function BuiltInAnswerList({ tabs }: { tabs: ReactElement }): ReactElemen
         {
           key: 'state',
           title: t('knowledge.state'),
-          cell: (answer) => (
-            <StatusBadge tone={answer.confirmation ? 'ok' : 'wait'}>{t(`knowledge.builtIn.${stateOf(answer)}`)}</StatusBadge>
-          ),
+          cell: (answer) => t(`knowledge.builtIn.${stateOf(answer)}`),
+          tone: (answer) => (answer.confirmation ? 'ok' : 'wait'),
         },
       ]}
       panes={{

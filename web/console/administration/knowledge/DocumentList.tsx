@@ -19,7 +19,6 @@ import { newIdFor } from '../../../shared/form/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useList } from '../../ui/list/useList.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
@@ -62,7 +61,8 @@ export function DocumentList({ kind, tabs }: { kind: KnowledgeRow['kind']; tabs:
         {
           key: 'state',
           title: t('knowledge.state'),
-          cell: ({ state }) => <StatusBadge tone={stateTones[state]}>{t(knowledgeStates.words[state])}</StatusBadge>,
+          cell: ({ state }) => t(knowledgeStates.words[state]),
+          tone: ({ state }) => stateTones[state],
         },
       ]}
       panes={{

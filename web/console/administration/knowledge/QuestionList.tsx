@@ -21,7 +21,6 @@ import { useDraft } from '../../../shared/form/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useList } from '../../ui/list/useList.ts'
 import { useToast } from '../../ui/toast.tsx'
 
@@ -57,11 +56,8 @@ export function QuestionList({ box, tabs }: { box: 'received' | 'asked'; tabs: R
         {
           key: 'state',
           title: t('knowledge.state'),
-          cell: ({ reply }) => (
-            <StatusBadge tone={reply === null ? 'wait' : 'ok'}>
-              {t(reply === null ? 'knowledge.waiting' : 'knowledge.answered')}
-            </StatusBadge>
-          ),
+          cell: ({ reply }) => t(reply === null ? 'knowledge.waiting' : 'knowledge.answered'),
+          tone: ({ reply }) => (reply === null ? 'wait' : 'ok'),
         },
       ]}
       panes={{ question: questionPane, new: () => askPane(''), ask: askPane }}

@@ -11,15 +11,14 @@ import { bandOf, formatPoints } from '#rules'
 import '../../../shared/appraisal/assessments/assessed/results.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useT, translate } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFileDownload } from '../../../shared/download.ts'
 import { dateText } from '../../ui/dates.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { type SelectedAssessment, WithAssessment } from './WithAssessment.tsx'
 import { UnitResult } from './UnitResult.tsx'
 
@@ -37,23 +36,22 @@ const tones = {
   FINAL: 'ok',
 } as const
 
-const stateBadge = ({ state }: Unit) => <StatusBadge tone={tones[state]}>{translate(resultStates.words[state])}</StatusBadge>
-
 export const ResultsPage = () => <WithAssessment>{(chosen) => <UnitResults {...chosen} />}</WithAssessment>
 
 function UnitResults(chosen: SelectedAssessment) {
   const t = useT()
   const request = useOperation(listResults, { params: chosen.params })
-  const columns: Column<Unit>[] = [
+  const columns: ListColumn<Unit>[] = [
     { key: 'unit', title: t('results.unit'), cell: ({ unitName }) => placeName(unitName) },
-    { key: 'state', title: t('results.state'), cell: stateBadge },
+    { key: 'state', title: t('results.state'), cell: ({ state }) => t(resultStates.words[state]), tone: ({ state }) => tones[state] },
     { key: 'total', title: t('results.totalColumn'), number: true, cell: ({ total }) => (total === null ? '—' : formatPoints(total)) },
     { key: 'band', title: t('results.band'), cell: ({ band }) => (band === null ? '—' : t(bands.words[band])) },
     {
       key: 'remark',
       title: t('results.remark'),
       // Only a veto gives another band than the total does.
-      cell: ({ band, total }) => band !== null && total !== null && band !== bandOf(total, chosen.assessment.scheme) && t('results.vetoed'),
+      cell: ({ band, total }) =>
+        band !== null && total !== null && band !== bandOf(total, chosen.assessment.scheme) ? t('results.vetoed') : null,
     },
     {
       key: 'until',

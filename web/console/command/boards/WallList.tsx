@@ -24,7 +24,6 @@ import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useToast } from '../../ui/toast.tsx'
 
 export function WallList(): ReactElement {
@@ -43,9 +42,8 @@ export function WallList(): ReactElement {
         {
           key: 'state',
           title: t('walls.state'),
-          cell: ({ isOnline }) => (
-            <StatusBadge tone={isOnline ? 'ok' : 'calm'}>{t(isOnline ? 'walls.online' : 'walls.offline')}</StatusBadge>
-          ),
+          cell: ({ isOnline }) => t(isOnline ? 'walls.online' : 'walls.offline'),
+          tone: ({ isOnline }) => (isOnline ? 'ok' : 'calm'),
         },
         { key: 'board', title: t('walls.board'), cell: describeBoard },
         { key: 'area', title: t('walls.area'), cell: (row) => placeName(row.placeName) },

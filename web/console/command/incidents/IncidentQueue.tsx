@@ -20,12 +20,11 @@ import { dateTimeText } from '../../ui/dates.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/tableProps.ts'
+import type { ListColumn } from '../../ui/list/tableProps.ts'
 import { IncidentRecord } from './IncidentRecord.tsx'
 import { ReportForm } from './ReportForm.tsx'
 
-const columnsOf = (t: typeof translate): Column<Incident>[] => [
+const columnsOf = (t: typeof translate): ListColumn<Incident>[] => [
   {
     key: 'title',
     title: t('incidents.name'),
@@ -35,21 +34,34 @@ const columnsOf = (t: typeof translate): Column<Incident>[] => [
         {isDrill && <span className="flag wait">{t('incidents.drill')}</span>} {title}
       </>
     ),
+    value: ({ title, isDrill }) => (isDrill ? `${t('incidents.drill')} ${title}` : title),
   },
-  { key: 'level', title: t('incidents.level'), cell: ({ level }) => <LevelFlag level={level} /> },
+  {
+    key: 'level',
+    title: t('incidents.level'),
+    cell: ({ level }) => <LevelFlag level={level} />,
+    value: ({ level }) => t(incidentLevels.words[level]),
+  },
   {
     key: 'state',
     hideWhenNarrow: true,
     title: t('incidents.state'),
-    cell: ({ state, closedAt }) => <StatusBadge tone={closedAt === null ? 'wait' : 'ok'}>{t(incidentStates.words[state])}</StatusBadge>,
+    cell: ({ state }) => t(incidentStates.words[state]),
+    tone: ({ closedAt }) => (closedAt === null ? 'wait' : 'ok'),
   },
   ...[
     {
       key: 'latest',
       title: t('incidents.latest'),
       cell: (row: Incident) => <span className="incident-situation">{describeSituation(row)}</span>,
+      value: describeSituation,
     },
-    { key: 'dueAt', title: t('incidents.deadline'), cell: ({ dueAt }: Incident) => <Countdown dueAt={dueAt} /> },
+    {
+      key: 'dueAt',
+      title: t('incidents.deadline'),
+      cell: ({ dueAt }: Incident) => <Countdown dueAt={dueAt} />,
+      value: ({ dueAt }: Incident) => dateTimeText(dueAt),
+    },
     { key: 'area', title: t('incidents.place'), cell: (row: Incident) => placeName(row.areaName) },
     { key: 'source', title: t('incidents.source'), cell: (row: Incident) => t(incidentSources.words[row.source]) },
     { key: 'lead', title: t('incidents.leadUnit'), cell: (row: Incident) => row.leadUnitName && placeName(row.leadUnitName) },

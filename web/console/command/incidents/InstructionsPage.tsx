@@ -8,7 +8,6 @@ import { useT } from '../../../shared/i18n.ts'
 import { dateTimeText } from '../../ui/dates.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useList } from '../../ui/list/useList.ts'
 
 const tones = { OPEN: 'wait', REPLIED: 'ok', WITHDRAWN: 'calm' } as const
@@ -34,7 +33,8 @@ export function InstructionsPage(): ReactElement {
         {
           key: 'state',
           title: t('incidents.state'),
-          cell: ({ state }) => <StatusBadge tone={tones[state]}>{t(instructionStates.words[state])}</StatusBadge>,
+          cell: ({ state }) => t(instructionStates.words[state]),
+          tone: ({ state }) => tones[state],
         },
         { key: 'dueAt', title: t('incidents.instruction.dueAt'), hideWhenNarrow: true, cell: (row) => dateTimeText(row.dueAt) },
         { key: 'sender', title: t('incidents.instruction.sender'), hideWhenNarrow: true, cell: (row) => row.sender },

@@ -44,6 +44,7 @@ export function Plans(): ReactElement {
           title: t('incidents.plans.tasks'),
           hideWhenNarrow: true,
           cell: (row) => <span className="prose">{describeTasks(row).join('\n')}</span>,
+          value: (row) => describeTasks(row).join(' '),
         },
       ]}
       idOf={({ id }) => id}

@@ -18,10 +18,9 @@ import { translate, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { newIdFor } from '../../../shared/form/draft.ts'
 import { dateTimeText } from '../../ui/dates.ts'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useList } from '../../ui/list/useList.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { RuleForm } from './RuleForm.tsx'
@@ -41,10 +40,11 @@ const viewFilter = () =>
     clears: ['warning', 'rule', 'new'],
   }) as const
 
-const levelColumn = (): Column<{ level: IncidentLevel }> => ({
+const levelColumn = (): ListColumn<{ level: IncidentLevel }> => ({
   key: 'level',
   title: translate('warnings.level'),
-  cell: ({ level }) => <StatusBadge tone={tones[level]}>{translate(incidentLevels.words[level])}</StatusBadge>,
+  cell: ({ level }) => translate(incidentLevels.words[level]),
+  tone: ({ level }) => tones[level],
 })
 
 export function WarningsPage(): ReactElement {
@@ -63,7 +63,7 @@ function Warnings(): ReactElement {
   const state = view === 'ENDED' ? view : 'ACTIVE'
   const request = useList(listWarnings, { query: { ...query, state } }, refresh)
   const openId = filters.address.get('warning')
-  const endColumns: Column<Warning>[] = [
+  const endColumns: ListColumn<Warning>[] = [
     { key: 'endedAt', title: t('warnings.endedAt'), cell: ({ endedAt }) => dateTimeText(endedAt) },
     { key: 'endReason', title: t('warnings.endReason'), cell: ({ endReason }) => endReason && t(warningEndReasons.words[endReason]) },
   ]
@@ -77,7 +77,7 @@ function Warnings(): ReactElement {
         idOf={({ id }) => id}
         columns={[
           levelColumn(),
-          { key: 'ruleName', title: t('warnings.name'), cell: ({ ruleName }) => <b>{ruleName}</b>, namesRow: true },
+          { key: 'ruleName', title: t('warnings.name'), isBold: true, cell: ({ ruleName }) => ruleName, namesRow: true },
           { key: 'areaName', title: t('warnings.area'), cell: ({ areaName }) => placeName(areaName) },
           { key: 'figure', title: t(state === 'ACTIVE' ? 'warnings.figure' : 'warnings.lastFigure'), cell: ({ summary }) => t(summary) },
           { key: 'threshold', title: t('warnings.threshold'), cell: ({ threshold }) => threshold, number: true, hideWhenNarrow: true },
@@ -113,7 +113,7 @@ function Rules(): ReactElement {
       empty={t('warnings.empty.RULES')}
       idOf={({ id }) => id}
       columns={[
-        { key: 'name', title: t('warnings.name'), cell: ({ name }) => <b>{name}</b>, namesRow: true },
+        { key: 'name', title: t('warnings.name'), isBold: true, cell: ({ name }) => name, namesRow: true },
         {
           key: 'indicator',
           title: t('warnings.indicator'),
@@ -125,9 +125,8 @@ function Rules(): ReactElement {
         {
           key: 'state',
           title: t('warnings.state'),
-          cell: ({ isEnabled }) => (
-            <StatusBadge tone={isEnabled ? 'ok' : 'calm'}>{t(isEnabled ? 'warnings.enabled' : 'warnings.disabled')}</StatusBadge>
-          ),
+          cell: ({ isEnabled }) => t(isEnabled ? 'warnings.enabled' : 'warnings.disabled'),
+          tone: ({ isEnabled }) => (isEnabled ? 'ok' : 'calm'),
         },
         { key: 'active', title: t('warnings.activeCount'), cell: ({ activeCount }) => activeCount, number: true },
       ]}

@@ -1,17 +1,19 @@
 /** Table of an organisation's cases of one procedure, with a column for each `listed` question. */
+import { type QueryClient, useQuery, type UseQueryOptions } from '@tanstack/react-query'
 import { Button } from 'antd'
 import { listCases } from '#contract/core/cases'
 import { getProcedure } from '#contract/core/procedures'
 import type { ReturnsOf } from '#contract/operation'
 import { isEmpty } from '#procedures'
 import { formatCaseAnswer, formOf, type Guide } from '../../../shared/core/cases/caseAnswers.ts'
-import { useLocalize, useT } from '../../../shared/i18n.ts'
-import { useOperation, usePagedOperation } from '../../../shared/query.ts'
+import type { Problem } from '../../../shared/client.ts'
+import { translate, useLocalize, useT } from '../../../shared/i18n.ts'
+import { queryOptionsFor, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { useCanOpenCase } from '../../ui/permissions.ts'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { type ListColumn, DataTable } from '../../ui/list/DataTable.tsx'
+import { moneyExport } from '../../ui/list/moneyExport.ts'
 import { useCreateLabel } from './createLabel.ts'
 import './translations.ts'
 
@@ -76,9 +78,7 @@ const listedQuestionsOf = (guide: Guide | undefined) =>
   Object.entries(guide === undefined ? {} : formOf(guide, guide.opens)).filter(([, { listed }]) => listed === true)
 
 /** Summarises a case for a mixed list: the procedure name and the `listed` answers. */
-export function CaseSummaryText({ row: { procedure, words, said } }: { row: Row }) {
-  const localize = useLocalize()
-  const guide = useOperation(getProcedure, { params: { code: procedure }, query: {} }).data
+function summarise({ words, said }: Row, guide: Guide | undefined, localize: (text: Row['words']) => string): string {
   const answers = listedQuestionsOf(guide).flatMap(([key, field]) => {
     if (isEmpty(said[key])) return []
     const text = formatCaseAnswer(field, said[key], localize)
@@ -87,24 +87,39 @@ export function CaseSummaryText({ row: { procedure, words, said } }: { row: Row 
   return [localize(words), ...answers].join(' · ')
 }
 
+const guideQuery = (code: string): UseQueryOptions<Guide, Problem> => queryOptionsFor(getProcedure, { params: { code }, query: {} })
+
+/** Shows a case's summary, and loads its procedure for that. */
+export function CaseSummaryText({ row }: { row: Row }): string {
+  return summarise(row, useQuery(guideQuery(row.procedure)).data, useLocalize())
+}
+
+/** Loads the procedures that `summariseCase` needs for these rows. */
+export const loadProcedures = (queries: QueryClient, rows: readonly Row[]): Promise<unknown> =>
+  Promise.all([...new Set(rows.map(({ procedure }) => procedure))].map((code) => queries.ensureQueryData(guideQuery(code))))
+
+/** Returns the text of `CaseSummaryText` for an export, after `loadProcedures`. */
+export const summariseCase = (queries: QueryClient, row: Row): string =>
+  summarise(row, queries.getQueryData<Guide>(guideQuery(row.procedure).queryKey), translate)
+
 /** Builds a column for each question, and a last one for the state. */
-export function useCaseColumns(questions: ReturnType<typeof listedQuestionsOf>): Column<Row>[] {
+export function useCaseColumns(questions: ReturnType<typeof listedQuestionsOf>): ListColumn<Row>[] {
   const t = useT()
   const localize = useLocalize()
   return [
-    ...questions.map(([key, field]): Column<Row> => {
+    ...questions.map(([key, field]): ListColumn<Row> => {
       return {
         key,
         title: localize(field.short ?? field.words),
         cell: ({ said }) => (isEmpty(said[key]) ? '—' : formatCaseAnswer(field, said[key], localize)),
+        ...moneyExport(field, ({ said }: Row) => said[key]),
       }
     }),
     {
       key: 'state',
       title: t('console.cases.state'),
-      cell: ({ stateWords, late }) => (
-        <StatusBadge tone={late ? 'late' : 'calm'}>{`${localize(stateWords)}${late ? ` · ${t('console.cases.late')}` : ''}`}</StatusBadge>
-      ),
+      cell: ({ stateWords, late }) => `${localize(stateWords)}${late ? ` · ${t('console.cases.late')}` : ''}`,
+      tone: ({ late }) => (late ? 'late' : 'calm'),
     },
   ]
 }

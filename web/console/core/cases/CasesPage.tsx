@@ -2,6 +2,7 @@
  * Cases (办件): those waiting for this office (earliest deadline first), all that it has handled, counts that link to their lists, and a
  * search. A case opens in the detail pane.
  */
+import { useQueryClient } from '@tanstack/react-query'
 import { Button, Input, Select } from 'antd'
 import { useState } from 'react'
 import { Link, useLocation } from 'wouter'
@@ -25,11 +26,10 @@ import { useUrlState } from '../../ui/urls.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { SplitView } from '../../ui/list/SplitView.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { type ListColumn, DataTable } from '../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { CaseDetailPane } from './CaseDetailPane.tsx'
-import { CaseSummaryText } from './CaseTable.tsx'
+import { CaseSummaryText, loadProcedures, summariseCase } from './CaseTable.tsx'
 import { NewCasePane } from './NewCasePane.tsx'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
@@ -68,6 +68,7 @@ export function CasesPage() {
   const open = address.get('case')
   const opening = address.get('new') !== undefined
   const addLabelKey = isAgency ? 'console.cases.open' : 'console.cases.add'
+  const queries = useQueryClient()
   const columns = useColumns(view === 'waiting' && q === undefined)
   return (
     <SplitView
@@ -111,7 +112,13 @@ export function CasesPage() {
               />
             )}
             <span className="toolbar-end">
-              <ExportListButton label={t('console.cases.title')} request={request} columns={columns} idOf={({ id }) => id} />
+              <ExportListButton
+                label={t('console.cases.title')}
+                request={request}
+                columns={columns}
+                idOf={({ id }) => id}
+                prepare={(page) => loadProcedures(queries, page)}
+              />
               {takesCases && (
                 <Button type="primary" onClick={() => address.set({ new: 'yes', case: undefined })}>
                   {t(addLabelKey)}
@@ -230,31 +237,27 @@ function CountLinks({ organisationId, system, chosen }: CountLinksProps) {
 }
 
 /** @param waiting true shows this office's deadline; false shows the deadline of the whole case */
-function useColumns(waiting: boolean): Column<Row>[] {
+function useColumns(waiting: boolean): ListColumn<Row>[] {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
+  const queries = useQueryClient()
   const dueTitle = t(waiting ? 'console.cases.due' : 'console.cases.caseDue')
   return [
-    { key: 'name', title: t('console.cases.name'), cell: ({ name }) => <b>{name || '—'}</b> },
+    { key: 'name', title: t('console.cases.name'), isBold: true, cell: ({ name }) => name || '—' },
     {
       key: 'what',
       title: t('console.cases.what'),
       cell: (row) => <CaseSummaryText row={row} />,
+      value: (row) => summariseCase(queries, row),
     },
     { key: 'state', title: t('console.cases.state'), cell: ({ stateWords }) => localize(stateWords) },
     {
       key: 'due',
       title: dueTitle,
       exportAs: { [t('lists.submitted')]: ({ openedOn }) => openedOn, [dueTitle]: ({ due, time }) => [due, time].join(' ') },
-      cell: ({ due, time, late }) =>
-        due === null ? (
-          '—'
-        ) : late ? (
-          <StatusBadge tone="late">{formatDeadline(due, time, language)}</StatusBadge>
-        ) : (
-          formatDeadline(due, time, language)
-        ),
+      cell: ({ due, time }) => (due === null ? '—' : formatDeadline(due, time, language)),
+      tone: ({ due, late }) => (due !== null && late ? 'late' : undefined),
     },
     { key: 'number', title: t('console.cases.number'), cell: ({ number }) => numberInParts(number), hideWhenNarrow: true },
   ]

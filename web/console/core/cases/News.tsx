@@ -17,7 +17,7 @@ import { workPath } from '../../ui/urls.ts'
 import { consolePath, pageTitle } from '../../ui/navigation.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 
 type Row = ReturnsOf<typeof listShown>['items'][number]
 
@@ -40,12 +40,12 @@ export function News() {
   )
 }
 
-function useColumns(): Column<Row>[] {
+function useColumns(): ListColumn<Row>[] {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
   return [
-    { key: 'name', title: t('console.cases.about'), cell: ({ name }) => <b>{name}</b> },
+    { key: 'name', title: t('console.cases.about'), isBold: true, cell: ({ name }) => name },
     { key: 'what', title: t('console.cases.what'), cell: ({ words }) => localize(words) },
     { key: 'from', title: t('console.registers.whose'), cell: ({ organisationName }) => placeName(organisationName) },
     { key: 'on', title: t('console.cases.since'), cell: ({ on }) => formatDate(on, language) },

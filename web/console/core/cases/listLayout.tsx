@@ -8,7 +8,7 @@ import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { isElection } from '../../../shared/membership/elections/lazy.ts'
 import { useOperation } from '../../../shared/query.ts'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { useCaseColumns } from './CaseTable.tsx'
 import '../../ui/list/filterTranslations.ts'
 
@@ -22,12 +22,15 @@ export function useListLayout(code: string): Layout & { isLoading: boolean } {
 }
 
 /** Builds the columns: person, answers, office, dates and state. Beside an open case, only the first answers and the state remain. */
-export function useLayoutColumns(code: string, { fields, dayField }: Layout, rows: readonly Row[]): Column<Row>[] {
+export function useLayoutColumns(code: string, { fields, dayField }: Layout, rows: readonly Row[]): ListColumn<Row>[] {
   const t = useT()
   const language = useLanguage()
   const questions = Object.entries(fields as unknown as Form<CompiledCondition>)
-  const columns = useCaseColumns(questions).map((column, n): Column<Row> => ({ ...column, hideWhenNarrow: n > 2 && n < questions.length }))
-  const office: Column<Row> = {
+  const columns = useCaseColumns(questions).map((column, n): ListColumn<Row> => ({
+    ...column,
+    hideWhenNarrow: n > 2 && n < questions.length,
+  }))
+  const office: ListColumn<Row> = {
     key: '.office',
     title: t(code === 'enrolment' ? 'listFilters.organiser' : 'frame.office'),
     cell: (row) => placeName(row.receivedByName ?? '—'),
@@ -54,6 +57,6 @@ export function useLayoutColumns(code: string, { fields, dayField }: Layout, row
     })
   }
   if (rows.some(({ name }) => name !== '') && !questions.some(([, { type }]) => type === 'member'))
-    columns.unshift({ key: '.name', title: t('console.cases.name'), cell: ({ name }) => <b>{name || '—'}</b> })
+    columns.unshift({ key: '.name', title: t('console.cases.name'), isBold: true, cell: ({ name }) => name || '—' })
   return columns
 }

@@ -8,7 +8,6 @@ import { DataTable } from '../../ui/list/DataTable.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 
 const tones = { SENSITIVE: 'late', PERSONAL: 'wait', INTERNAL: 'calm' } as const
 
@@ -32,13 +31,14 @@ export function CataloguePage(): ReactElement {
       empty={t('analytics.catalogue.empty')}
       idOf={({ table }) => table}
       columns={[
-        { key: 'name', title: t('analytics.catalogue.name'), cell: ({ label }) => <b>{t(label)}</b> },
+        { key: 'name', title: t('analytics.catalogue.name'), isBold: true, cell: ({ label }) => t(label) },
         { key: 'table', title: t('analytics.catalogue.tables'), hideWhenNarrow: true, cell: ({ table }) => table },
         { key: 'owner', title: t('analytics.catalogue.owner'), cell: ({ owner }) => t(owner) },
         {
           key: 'sensitivity',
           title: t('analytics.catalogue.sensitivity'),
-          cell: ({ sensitivity }) => <StatusBadge tone={tones[sensitivity]}>{t(sensitivities.words[sensitivity])}</StatusBadge>,
+          cell: ({ sensitivity }) => t(sensitivities.words[sensitivity]),
+          tone: ({ sensitivity }) => tones[sensitivity],
         },
         { key: 'columns', title: t('analytics.catalogue.columns'), number: true, cell: ({ columns }) => columns.length },
       ]}

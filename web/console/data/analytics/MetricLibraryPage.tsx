@@ -35,7 +35,7 @@ export function MetricLibraryPage(): ReactElement {
       empty={t('analytics.noMetrics')}
       idOf={({ id }) => id}
       columns={[
-        { key: 'name', title: t('analytics.metrics'), cell: ({ metric }) => <b>{t(metric.label)}</b> },
+        { key: 'name', title: t('analytics.metrics'), isBold: true, cell: ({ metric }) => t(metric.label) },
         { key: 'subject', title: t('analytics.subject'), cell: ({ subject }) => t(subject.label) },
         { key: 'definition', title: t('analytics.definition'), hideWhenNarrow: true, cell: ({ metric }) => t(metric.definition) },
       ]}

@@ -42,7 +42,7 @@ export function SavedAnalysesPage(): ReactElement {
       empty={t('analytics.noneSaved')}
       idOf={({ id }) => id}
       columns={[
-        { key: 'title', title: t('analytics.title'), cell: ({ title }) => <b>{title}</b> },
+        { key: 'title', title: t('analytics.title'), isBold: true, cell: ({ title }) => title },
         { key: 'audience', title: t('analytics.audience'), cell: ({ audience }) => t(analysisAudiences.words[audience]) },
         { key: 'pins', title: t('analytics.pins'), cell: ({ pins }) => pins.map((each) => t(pinTargets.words[each])).join('、') },
         {

@@ -18,7 +18,6 @@ import { useToday } from '../../ui/field/today.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { analysisPath } from './links.ts'
 import './analytics.css'
 
@@ -36,11 +35,12 @@ export function SharingPage(): ReactElement {
       empty={t('analytics.keys.empty')}
       idOf={({ id }) => id}
       columns={[
-        { key: 'name', title: t('analytics.keys.name'), cell: ({ name }) => <b>{name}</b> },
+        { key: 'name', title: t('analytics.keys.name'), isBold: true, cell: ({ name }) => name },
         {
           key: 'state',
           title: t('analytics.keys.state'),
-          cell: (key) => <StatusBadge tone={stateOf(key) === 'active' ? 'ok' : 'calm'}>{t(`analytics.keys.${stateOf(key)}`)}</StatusBadge>,
+          cell: (key) => t(`analytics.keys.${stateOf(key)}`),
+          tone: (key) => (stateOf(key) === 'active' ? 'ok' : 'calm'),
         },
         { key: 'until', title: t('analytics.keys.validUntil'), cell: ({ validUntil }) => formatDate(validUntil, language) },
         {

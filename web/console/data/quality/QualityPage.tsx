@@ -66,7 +66,7 @@ export function QualityPage({ organisation: { id: organisationId } }: { organisa
       empty={t(filters.chosen.state === 'OPEN' && !filters.narrowed ? 'quality.allClear' : 'quality.noneFound')}
       idOf={({ id }) => id}
       columns={[
-        { key: 'name', title: t('quality.record'), cell: ({ name }) => <b>{name || '—'}</b> },
+        { key: 'name', title: t('quality.record'), isBold: true, cell: ({ name }) => name || '—' },
         { key: 'rule', title: t('quality.rule'), cell: (row) => textOf(row, 'label') },
         { key: 'unit', title: t('quality.unit'), cell: ({ organisationName }) => placeName(organisationName) },
         { key: 'found', title: t('quality.foundOn'), hideWhenNarrow: true, cell: ({ foundOn }) => formatDate(foundOn, language) },

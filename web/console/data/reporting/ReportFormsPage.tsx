@@ -38,7 +38,7 @@ export function ReportFormsPage(): ReactElement {
       empty={t('reporting.empty')}
       idOf={({ id }) => id}
       columns={[
-        { key: 'title', title: t('reporting.title'), cell: ({ title }) => <b>{title}</b> },
+        { key: 'title', title: t('reporting.title'), isBold: true, cell: ({ title }) => title },
         { key: 'level', title: t('reporting.level'), cell: ({ level }) => t(unitDimensions.words[level]) },
         { key: 'computed', title: t('reporting.computedColumns'), number: true, cell: (form) => count(form, 'METRIC') },
         { key: 'asked', title: t('reporting.askedColumns'), number: true, cell: (form) => count(form, 'ASKED') },

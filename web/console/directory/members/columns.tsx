@@ -5,8 +5,8 @@ import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { dateText } from '../../ui/dates.ts'
-import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { Tone } from '../../ui/list/StatusBadge.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 
 export type MemberListRow = z.output<typeof MemberRow>
 
@@ -20,67 +20,45 @@ export const stageTones: Record<MemberListRow['stage'], Tone> = {
 }
 
 /** Returns the columns of the member list. The branch column appears only if the organisation has children. */
-export function useMemberColumns({ children }: { children: number }): Column<MemberListRow>[] {
+export function useMemberColumns({ children }: { children: number }): ListColumn<MemberListRow>[] {
   const t = useT()
   const language = useLanguage()
   const { me } = useSession()
-  const columns: (Column<MemberListRow> | false)[] = [
+  const columns: (ListColumn<MemberListRow> | false)[] = [
     {
       key: 'name',
       title: t('console.member.name'),
       exportAs: { [t('console.member.name')]: (row) => row.name, [t('lists.partyPosts')]: (row) => row.seats.join('、') },
-      cell: (row) => (
-        <>
-          <b>{row.name}</b>
-          {row.seats.map((seat) => (
-            <span className="tag" key={seat}>
-              {seat}
-            </span>
-          ))}
-        </>
-      ),
+      isBold: true,
+      cell: (row) => row.name,
+      tags: (row) => row.seats,
     },
     {
       key: 'stage',
       title: t('console.member.stage'),
-      cell: (row) => <StatusBadge tone={stageTones[row.stage]}>{t(stages.words[row.stage])}</StatusBadge>,
+      cell: (row) => t(stages.words[row.stage]),
+      tone: (row) => stageTones[row.stage],
     },
     { key: 'counts', title: t('console.member.counts'), cell: (row) => t(row.counts ? 'console.yes' : 'console.no') },
     { key: 'gender', title: t('console.member.gender'), cell: (row) => t(genders.words[row.gender]), hideWhenNarrow: true },
     {
       key: 'mobility',
       title: t('console.member.mobility'),
-      cell: (row) =>
-        row.stage === 'FORMER' ? (
-          '—'
-        ) : row.mobility === 'RESIDENT' ? (
-          t(mobilities.words.RESIDENT)
-        ) : (
-          <StatusBadge tone="accent">{t(mobilities.words[row.mobility])}</StatusBadge>
-        ),
+      cell: (row) => (row.stage === 'FORMER' ? '—' : t(mobilities.words[row.mobility])),
+      tone: (row) => (row.stage === 'FORMER' || row.mobility === 'RESIDENT' ? undefined : 'accent'),
     },
     {
       key: 'contact',
       title: t('console.member.contact'),
-      cell: (row) =>
-        row.stage === 'FORMER' ? (
-          '—'
-        ) : row.contact === 'IN_CONTACT' ? (
-          t(contacts.words.IN_CONTACT)
-        ) : (
-          <StatusBadge tone="late">{t(contacts.words.LOST_CONTACT)}</StatusBadge>
-        ),
+      cell: (row) => (row.stage === 'FORMER' ? '—' : t(contacts.words[row.contact])),
+      tone: (row) => (row.stage === 'FORMER' || row.contact === 'IN_CONTACT' ? undefined : 'late'),
       hideWhenNarrow: true,
     },
     {
       key: 'membership',
       title: t('console.member.membership'),
-      cell: (row) =>
-        row.membership === 'NORMAL' ? (
-          t(memberships.words.NORMAL)
-        ) : (
-          <StatusBadge tone="wait">{t(memberships.words[row.membership])}</StatusBadge>
-        ),
+      cell: (row) => t(memberships.words[row.membership]),
+      tone: (row) => (row.membership === 'NORMAL' ? undefined : 'wait'),
       hideWhenNarrow: true,
     },
     {

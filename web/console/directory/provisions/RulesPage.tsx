@@ -5,12 +5,12 @@ import { containsText } from '#search'
 import { formatDate } from '../../../shared/dates.ts'
 import { dynamicKey, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Column } from '../../ui/list/DataTable.tsx'
+import { type ListColumn } from '../../ui/list/DataTable.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
+import { statusCell } from '../../ui/list/renderCell.tsx'
 import { ConfirmListed, isUnconfirmed } from './Defaults.tsx'
 import { RuleRecord, type EffectiveRule } from './RuleRecord.tsx'
 
@@ -55,31 +55,25 @@ export function RulesPage({ organisation }: { organisation: Organisation }) {
   )
 }
 
-function useRuleColumns(): Column<EffectiveRule>[] {
+function useRuleColumns(): ListColumn<EffectiveRule>[] {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
   return [
-    { key: 'name', title: t('console.rule.name'), cell: ({ name }) => <b>{name}</b> },
+    { key: 'name', title: t('console.rule.name'), isBold: true, cell: ({ name }) => name },
     { key: 'says', title: t('console.rules.says'), cell: ({ params }) => localize(formatRuleParameters(params)) || '—' },
     { key: 'source', title: t('console.rule.citation'), cell: ({ citation }) => citation, hideWhenNarrow: true },
     {
       key: 'own',
       title: t('console.rules.provisions'),
-      cell(rule) {
+      ...statusCell((rule) => {
         const [latest] = rule.provisions
-        if (isUnconfirmed(rule)) return <StatusBadge tone="wait">{t('ruleDefaults.unconfirmed')}</StatusBadge>
-        if (rule.defaultReason !== null) return <StatusBadge tone="ok">{t('ruleDefaults.confirmed')}</StatusBadge>
-        if (latest === undefined) return t(rule.configurable ? 'console.rules.open' : 'console.rules.fixed')
-        return (
-          <StatusBadge tone={latest.params === null ? 'calm' : 'accent'}>
-            {t(latest.params === null ? 'console.rules.givenBack' : 'console.rules.laidDown', {
-              area: latest.areaName,
-              day: formatDate(latest.from, language),
-            })}
-          </StatusBadge>
-        )
-      },
+        if (isUnconfirmed(rule)) return ['wait', t('ruleDefaults.unconfirmed')]
+        if (rule.defaultReason !== null) return ['ok', t('ruleDefaults.confirmed')]
+        if (latest === undefined) return [undefined, t(rule.configurable ? 'console.rules.open' : 'console.rules.fixed')]
+        const values = { area: latest.areaName, day: formatDate(latest.from, language) }
+        return latest.params === null ? ['calm', t('console.rules.givenBack', values)] : ['accent', t('console.rules.laidDown', values)]
+      }),
     },
   ]
 }

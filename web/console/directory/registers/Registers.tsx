@@ -21,7 +21,8 @@ import { formatChoices, useChoiceFilters } from '../../ui/list/choiceFilters.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
+import { moneyExport } from '../../ui/list/moneyExport.ts'
 import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 import { EntryForm, EntryRecord } from './EntryRecord.tsx'
@@ -165,17 +166,19 @@ function RegisterEntries({ organisationId, registers }: { organisationId: string
   )
 }
 
-function useColumns(register: Register | undefined): Column<Entry>[] {
+function useColumns(register: Register | undefined): ListColumn<Entry>[] {
   const t = useT()
   const localize = useLocalize()
   const listed = Object.entries(register === undefined ? {} : fieldsOf(register)).filter(([, field]) => field.listed === true)
   return [
-    ...listed.map(([key, field], n): Column<Entry> => {
+    ...listed.map(([key, field], n): ListColumn<Entry> => {
       const cell = ({ answers }: Entry) => (answers[key] === undefined ? '—' : formatCaseAnswer(field, answers[key], localize))
       return {
         key,
         title: localize(field.short ?? field.words),
-        cell: n === 0 ? (entry) => <b>{cell(entry)}</b> : cell,
+        isBold: n === 0,
+        cell,
+        ...moneyExport(field, ({ answers }: Entry) => answers[key]),
         number: field.type === 'number',
         hideWhenNarrow: n > 3,
       }

@@ -6,7 +6,7 @@ import { closeHall, exhibitKinds, getHall, getHallFile, type Hall, type HallRow,
 import { packReviewStates } from '#contract/party-life/study'
 import { buildMediaUrl } from '../../../shared/buildMediaUrl.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { translate, useLocalize, useT } from '../../../shared/i18n.ts'
 import { usePrintArea } from '../../../shared/print.ts'
 import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
@@ -16,7 +16,7 @@ import { newIdFor } from '../../../shared/form/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import { renderStatus, type Status, statusCell } from '../../ui/list/renderCell.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { workPath } from '../../ui/urls.ts'
 import { HallForm } from './HallForm.tsx'
@@ -36,10 +36,10 @@ export function OnlineHalls({ organisation: { id: organisationId } }: { organisa
         pictureUrl: fileId && buildMediaUrl(getHallFile, { params: { hallId, fileId }, query: { draft: 'true', size: 'medium' } }),
       })}
       columns={[
-        { key: 'title', title: t('curation.title'), cell: (row) => <b>{row.title}</b> },
+        { key: 'title', title: t('curation.title'), isBold: true, cell: (row) => row.title },
         { key: 'owner', title: t('curation.owner'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         { key: 'exhibits', title: t('curation.exhibits'), number: true, cell: (row) => row.exhibitCount },
-        { key: 'state', title: t('curation.state'), cell: (row) => <HallStatus hall={row} /> },
+        { key: 'state', title: t('curation.state'), ...statusCell(describeHall) },
       ]}
       adds={{ words: t('curation.new'), newId: () => newIdFor(`hall.${organisationId}`) }}
       panes={{
@@ -54,16 +54,11 @@ export function OnlineHalls({ organisation: { id: organisationId } }: { organisa
   )
 }
 
-function HallStatus({ hall: { isOpen, hasDraft, review } }: { hall: HallRow }): ReactElement {
-  const t = useT()
-  if (isOpen && !hasDraft) return <StatusBadge tone="ok">{t('curation.open')}</StatusBadge>
-  const state =
-    review === null || review.state === 'APPROVED' || review.state === 'DROPPED'
-      ? t('curation.draft')
-      : t(packReviewStates.words[review.state])
-  return (
-    <StatusBadge tone={review?.state === 'RETURNED' ? 'late' : 'wait'}>{isOpen ? t('curation.changes', { state }) : state}</StatusBadge>
-  )
+function describeHall({ isOpen, hasDraft, review }: HallRow): Status {
+  if (isOpen && !hasDraft) return ['ok', translate('curation.open')]
+  const isDraft = review === null || review.state === 'APPROVED' || review.state === 'DROPPED'
+  const state = translate(isDraft ? 'curation.draft' : packReviewStates.words[review.state])
+  return [review?.state === 'RETURNED' ? 'late' : 'wait', isOpen ? translate('curation.changes', { state }) : state]
 }
 
 function HallRecord({ hallId, organisationId }: { hallId: string; organisationId: string }): ReactElement {
@@ -100,7 +95,7 @@ function HallDetails({ hall, isOwn, onEdit }: { hall: Hall; isOwn: boolean; onEd
       {review?.notice && <p className="late">{localize(review.notice)}</p>}
       <DescriptionList
         facts={[
-          [t('curation.state'), <HallStatus key="state" hall={hall} />],
+          [t('curation.state'), renderStatus(describeHall(hall))],
           review?.state === 'RETURNED' && [t('curation.returnReason'), review.returnReason],
           isOpen && [t('curation.kiosk'), `${base}/kiosk/${id}`],
         ]}

@@ -56,7 +56,7 @@ export function AttendanceTab({ params, detail, heading }: ClassTabProps): React
       })}
       idOf={(row) => row.memberId}
       columns={[
-        { key: 'name', title: t('classes.name'), namesRow: true, cell: (row) => <b>{row.name}</b> },
+        { key: 'name', title: t('classes.name'), namesRow: true, isBold: true, cell: (row) => row.name },
         { key: 'unit', title: t('classes.unit'), cell: (row) => placeName(row.organisationName) },
         {
           key: 'state',
@@ -76,6 +76,7 @@ export function AttendanceTab({ params, detail, heading }: ClassTabProps): React
                 onChange={({ target }) => mark([row], target.value as LessonAttendance)}
               />
             ),
+          exportAs: {},
         },
       ]}
       renderActions={() => (

@@ -28,13 +28,15 @@ export function CertificatesTab({ params, heading }: ClassTabProps): ReactElemen
       empty={t('classes.learners.empty')}
       idOf={(row) => row.memberId}
       columns={[
-        { key: 'name', title: t('classes.name'), cell: (row) => <b>{row.name}</b> },
+        { key: 'name', title: t('classes.name'), isBold: true, cell: (row) => row.name },
         { key: 'unit', title: t('classes.unit'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         {
           key: 'attendance',
           title: t('classes.results.attendance'),
           number: true,
           cell: ({ attendancePercent }) => (attendancePercent === null ? '—' : `${attendancePercent}%`),
+          value: (row) => row.attendancePercent,
+          exportUnit: '%',
         },
         { key: 'mark', title: t('classes.exam.mark'), number: true, cell: (row) => row.mark ?? '—' },
         { key: 'hours', title: t('classes.hours'), number: true, cell: (row) => row.hours },
@@ -47,6 +49,7 @@ export function CertificatesTab({ params, heading }: ClassTabProps): ReactElemen
             ) : (
               <Link href={`${workPath('education', 'enrolment')}&case=${caseId}`}>{t(obstacle ?? stateName)}</Link>
             ),
+          value: ({ state, stateName, obstacle }) => t(obstacle ?? (activeStates.includes(state) ? 'classes.results.eligible' : stateName)),
         },
       ]}
       renderActions={() => (

@@ -16,7 +16,6 @@ import { useOptionFilter } from '../../ui/list/choiceFilters.ts'
 import { useFirstMatches } from '../../ui/list/useFirstMatches.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { useUrlState } from '../../ui/urls.ts'
@@ -64,18 +63,25 @@ function ClassList({ organisationId }: { organisationId: string }): ReactElement
       empty={t(filters.narrowed ? 'listFilters.noMatch' : 'classes.empty')}
       idOf={(row) => row.id}
       columns={[
-        { key: 'title', title: t('classes.title'), cell: (row) => <b>{row.title}</b> },
+        { key: 'title', title: t('classes.title'), isBold: true, cell: (row) => row.title },
         { key: 'days', title: t('classes.days'), cell: (row) => formatClassDays(row, language) },
         { key: 'room', title: t('listFilters.room'), hideWhenNarrow: true, cell: (row) => row.roomName },
         { key: 'owner', title: t('classes.owner'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         { key: 'hours', title: t('classes.hours'), number: true, hideWhenNarrow: true, cell: (row) => row.hours },
-        { key: 'admitted', title: t('classes.admitted'), number: true, cell: (row) => `${row.admittedCount} / ${row.places}` },
+        {
+          key: 'admitted',
+          title: t('classes.admitted'),
+          number: true,
+          cell: (row) => `${row.admittedCount} / ${row.places}`,
+          exportAs: { [t('lists.admitted')]: (row) => row.admittedCount, [t('classes.places')]: (row) => row.places },
+        },
         { key: 'waiting', title: t('classes.waiting'), number: true, hideWhenNarrow: true, cell: (row) => row.waitingCount },
         { key: 'graduated', title: t('classes.graduated'), number: true, hideWhenNarrow: true, cell: (row) => row.graduatedCount },
         {
           key: 'state',
           title: t('classes.state'),
-          cell: (row) => <StatusBadge tone={row.state === 'ANNOUNCED' ? 'ok' : 'calm'}>{t(row.stateName)}</StatusBadge>,
+          cell: (row) => t(row.stateName),
+          tone: (row) => (row.state === 'ANNOUNCED' ? 'ok' : 'calm'),
         },
       ]}
       adds={mayOpen && { words: t('classes.new') }}

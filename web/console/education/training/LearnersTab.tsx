@@ -18,7 +18,6 @@ import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { type Person, PersonField } from '../../ui/field/PersonField.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { workPath } from '../../ui/urls.ts'
 import { AddLearners } from './AddLearners.tsx'
 import { useBatch, useSelection } from './batch.tsx'
@@ -46,12 +45,13 @@ export function LearnersTab({ params, detail, heading }: ClassTabProps): ReactEl
       idOf={(row) => row.caseId}
       columns={[
         ...(isOrganiser ? [selection.column] : []),
-        { key: 'name', title: t('classes.name'), namesRow: true, cell: (row) => <b>{row.name}</b> },
+        { key: 'name', title: t('classes.name'), namesRow: true, isBold: true, cell: (row) => row.name },
         { key: 'unit', title: t('classes.unit'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         {
           key: 'state',
           title: t('classes.state'),
-          cell: (row) => <StatusBadge tone={admittedStates.includes(row.state) ? 'ok' : 'wait'}>{t(row.stateName)}</StatusBadge>,
+          cell: (row) => t(row.stateName),
+          tone: (row) => (admittedStates.includes(row.state) ? 'ok' : 'wait'),
         },
       ]}
       renderActions={(open) =>

@@ -34,7 +34,7 @@ export function TimetableTab({ params, detail, heading }: ClassTabProps): ReactE
       idOf={(row) => row.id}
       columns={[
         { key: 'time', title: t('classes.lessons.time'), cell: (row) => formatPeriod(row, language) },
-        { key: 'title', title: t('classes.lessons.title'), cell: (row) => <b>{row.title}</b> },
+        { key: 'title', title: t('classes.lessons.title'), isBold: true, cell: (row) => row.title },
         { key: 'mode', title: t('classes.lessons.mode'), hideWhenNarrow: true, cell: (row) => t(lessonModes.words[row.mode]) },
         { key: 'teacher', title: t('classes.lessons.teacher'), hideWhenNarrow: true, cell: (row) => row.teacherName },
         { key: 'room', title: t('classes.lessons.room'), hideWhenNarrow: true, cell: (row) => row.roomName },

@@ -5,7 +5,7 @@ import { type BatchResult, learnerBatchSize } from '#contract/education/classes'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 
 export interface Person {
   memberId: string
@@ -13,14 +13,15 @@ export interface Person {
 }
 
 /** Returns the selected people and a table column of checkboxes. The selection outlives a change of `rows`, such as a search. */
-export function useSelection(rows: readonly Person[]): { selected: Person[]; clear: () => void; column: Column<Person> } {
+export function useSelection(rows: readonly Person[]): { selected: Person[]; clear: () => void; column: ListColumn<Person> } {
   const t = useT()
   const [selected, setSelected] = useState<Person[]>([])
   const has = ({ memberId }: Person) => selected.some((each) => each.memberId === memberId)
   const toggle = (people: readonly Person[], isOn: boolean) =>
     setSelected([...selected.filter((each) => !people.some(({ memberId }) => memberId === each.memberId)), ...(isOn ? people : [])])
-  const column: Column<Person> = {
+  const column: ListColumn<Person> = {
     key: 'selection',
+    exportAs: {},
     title: (
       <Checkbox checked={rows.length > 0 && rows.every(has)} onChange={({ target }) => toggle(rows, target.checked)}>
         {t('classes.chooseAll')}

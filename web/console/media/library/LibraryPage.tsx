@@ -7,7 +7,7 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { formatTimeMark } from '../../../shared/media/player/timeMarks.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { dateTimeText } from '../../ui/dates.ts'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { AssetPane } from './AssetPane.tsx'
@@ -31,17 +31,32 @@ export function LibraryPage(): ReactElement {
     state: { type: 'one of', label: t('mediaLibrary.state'), none: t('mediaLibrary.allStates'), options: assetStates },
   })
   const request = useAssets(organisationId, filters.chosen)
-  const columns: Column<AssetSummary>[] = [
-    { key: 'title', title: t('mediaLibrary.title'), cell: ({ title }) => <b>{title}</b> },
-    { key: 'state', title: t('mediaLibrary.state'), cell: (asset) => <AssetStatus asset={asset} /> },
+  const columns: ListColumn<AssetSummary>[] = [
+    { key: 'title', title: t('mediaLibrary.title'), isBold: true, cell: ({ title }) => title },
+    {
+      key: 'state',
+      title: t('mediaLibrary.state'),
+      cell: (asset) => <AssetStatus asset={asset} />,
+      value: ({ state, failure }) => `${t(assetStates.words[state])}${state === 'FAILED' && failure !== null ? ` ${t(failure)}` : ''}`,
+    },
     {
       key: 'duration',
       title: t('mediaLibrary.duration'),
       cell: ({ durationSeconds }) => (durationSeconds === null ? '—' : formatTimeMark(durationSeconds)),
+      value: (asset) => asset.durationSeconds,
+      exportUnit: t('lists.seconds'),
       number: true,
       hideWhenNarrow: true,
     },
-    { key: 'size', title: t('mediaLibrary.size'), cell: ({ bytes }) => formatBytes(bytes), number: true, hideWhenNarrow: true },
+    {
+      key: 'size',
+      title: t('mediaLibrary.size'),
+      cell: ({ bytes }) => formatBytes(bytes),
+      value: ({ bytes }) => bytes / 1e6,
+      exportUnit: 'MB',
+      number: true,
+      hideWhenNarrow: true,
+    },
     {
       key: 'licence',
       title: t('mediaLibrary.licenceEndsOn'),

@@ -4,12 +4,13 @@ import { Alert, Card, Flex } from 'antd'
 import { type ReactElement, useState } from 'react'
 import { Link } from 'wouter'
 import { broadcastAudiences, broadcastStates } from '#contract/media/live'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { translate, useLanguage, useT } from '../../../shared/i18n.ts'
 import { type Broadcast, formatPlannedTime, isOpen, useBroadcast, watchTogetherHref } from '../../../shared/media/live/broadcast.ts'
 import { BroadcastScreen } from '../../../shared/media/live/BroadcastScreen.tsx'
 import { useSession } from '../../../shared/session.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
-import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
+import type { Tone } from '../../ui/list/StatusBadge.tsx'
+import { renderStatus, type Status } from '../../ui/list/renderCell.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { BroadcastForm } from './BroadcastForm.tsx'
@@ -19,10 +20,10 @@ import { useStudio } from './useStudio.ts'
 
 const tones: Record<Broadcast['state'], Tone> = { SCHEDULED: 'wait', LIVE: 'accent', ENDED: 'ok', CUT_OFF: 'bad', CANCELLED: 'calm' }
 
-export function StateBadge({ state }: Pick<Broadcast, 'state'>): ReactElement {
-  const t = useT()
-  return <StatusBadge tone={tones[state]}>{t(broadcastStates.words[state])}</StatusBadge>
-}
+export const describeBroadcastState = ({ state }: Pick<Broadcast, 'state'>): Status => [
+  tones[state],
+  translate(broadcastStates.words[state]),
+]
 
 export function BroadcastPage({ broadcastId }: { broadcastId: string }): ReactElement {
   const t = useT()
@@ -49,7 +50,7 @@ function Content({ broadcast }: { broadcast: Broadcast }): ReactElement {
   return (
     <div className="columns">
       <Flex vertical gap={16}>
-        <Card title={<h2>{broadcast.title}</h2>} extra={<StateBadge state={broadcast.state} />}>
+        <Card title={<h2>{broadcast.title}</h2>} extra={renderStatus(describeBroadcastState(broadcast))}>
           {studio.stream === undefined ? <BroadcastScreen broadcast={broadcast} autoPlay={!maySend} /> : <Preview stream={studio.stream} />}
         </Card>
         {maySend && control.hasSourceFailed && <Alert type="error" showIcon title={t('live.studio.failed')} />}

@@ -11,10 +11,11 @@ import { newIdFor } from '../../../shared/form/draft.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { useList } from '../../ui/list/useList.ts'
+import { statusCell } from '../../ui/list/renderCell.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { BroadcastForm } from './BroadcastForm.tsx'
-import { BroadcastPage, StateBadge } from './BroadcastPage.tsx'
+import { BroadcastPage, describeBroadcastState } from './BroadcastPage.tsx'
 
 export function LivePage(): ReactElement {
   const broadcastId = useUrlState().get('broadcast')
@@ -43,7 +44,7 @@ function Broadcasts(): ReactElement {
       adds={mayPublish && { words: t('live.new'), newId: () => newIdFor('broadcast') }}
       columns={[
         { key: 'title', title: t('live.name'), namesRow: true, cell: ({ title }) => title },
-        { key: 'state', title: t('live.state'), cell: ({ state }) => <StateBadge state={state} /> },
+        { key: 'state', title: t('live.state'), ...statusCell(describeBroadcastState) },
         { key: 'startsAt', title: t('live.time'), cell: (row) => formatPlannedTime(row, language) },
         { key: 'speaker', title: t('live.speaker'), hideWhenNarrow: true, cell: ({ speaker }) => speaker },
         { key: 'organiser', title: t('live.organiser'), hideWhenNarrow: true, cell: ({ organisationName }) => placeName(organisationName) },

@@ -16,7 +16,6 @@ import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useList } from '../../ui/list/useList.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { ArticlePreview } from './ArticlePreview.tsx'
@@ -44,11 +43,12 @@ export function DraftList({ organisationId }: { organisationId: string }) {
       empty={t(filters.narrowed ? 'newsroom.noMatch' : 'newsroom.noDrafts')}
       idOf={({ id }) => id}
       columns={[
-        { key: 'title', title: t('newsroom.field.title'), cell: ({ title }) => <b>{title || t('newsroom.untitled')}</b> },
+        { key: 'title', title: t('newsroom.field.title'), isBold: true, cell: ({ title }) => title || t('newsroom.untitled') },
         {
           key: 'state',
           title: t('newsroom.status'),
-          cell: ({ status, state }) => <StatusBadge tone={tones[status]}>{t(state)}</StatusBadge>,
+          cell: ({ state }) => t(state),
+          tone: ({ status }) => tones[status],
         },
         { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name), hideWhenNarrow: true },
         { key: 'editorName', title: t('newsroom.editor'), cell: ({ editorName }) => editorName, hideWhenNarrow: true },

@@ -40,13 +40,9 @@ export function PublishedList({ organisationId }: { organisationId: string }) {
         {
           key: 'title',
           title: t('newsroom.field.title'),
-          cell: ({ title, isLead, isPinned }) => (
-            <>
-              <b>{title}</b>
-              {isLead && <span className="tag">{t('newsroom.lead.tag')}</span>}
-              {isPinned && <span className="tag">{t('newsroom.pin.tag')}</span>}
-            </>
-          ),
+          isBold: true,
+          cell: ({ title }) => title,
+          tags: ({ isLead, isPinned }) => [isLead && t('newsroom.lead.tag'), isPinned && t('newsroom.pin.tag')],
         },
         { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name) },
         { key: 'from', title: t('newsroom.publisher'), cell: ({ organisationName }) => placeName(organisationName), hideWhenNarrow: true },

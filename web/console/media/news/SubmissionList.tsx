@@ -10,8 +10,8 @@ import { Form } from '../../ui/field/Form.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useList } from '../../ui/list/useList.ts'
+import { renderStatus, type Status, statusCell } from '../../ui/list/renderCell.tsx'
 import { useToast } from '../../ui/toast.tsx'
 import { PublishedArticle } from './PublishedArticle.tsx'
 
@@ -39,7 +39,7 @@ export function SubmissionList({ organisationId }: { organisationId: string }) {
   const request = useList(listSubmissions, { params: { organisationId }, query: filters.chosen })
   const otherSide = t(isReceived ? 'newsroom.submission.from' : 'newsroom.offer.to')
   const otherSideOf = ({ fromName, toName }: Row) => (isReceived ? fromName : toName)
-  const statusOf = ({ state }: Row) => <StatusBadge tone={tones[state]}>{t(submissionStates.words[state])}</StatusBadge>
+  const statusOf = ({ state }: Row): Status => [tones[state], t(submissionStates.words[state])]
   return (
     <ListPage
       label={t('newsroom.tab.submissions')}
@@ -48,8 +48,8 @@ export function SubmissionList({ organisationId }: { organisationId: string }) {
       empty={t(filters.narrowed ? 'newsroom.noMatch' : 'newsroom.submission.none')}
       idOf={({ id }) => id}
       columns={[
-        { key: 'title', title: t('newsroom.field.title'), cell: ({ title }) => <b>{title}</b> },
-        { key: 'state', title: t('newsroom.status'), cell: statusOf },
+        { key: 'title', title: t('newsroom.field.title'), isBold: true, cell: ({ title }) => title },
+        { key: 'state', title: t('newsroom.status'), ...statusCell(statusOf) },
         { key: 'side', title: otherSide, cell: otherSideOf },
         { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name), hideWhenNarrow: true },
         { key: 'submittedAt', title: t('newsroom.submission.at'), cell: ({ submittedAt }) => formatDateTime(submittedAt, language) },
@@ -63,7 +63,7 @@ export function SubmissionList({ organisationId }: { organisationId: string }) {
               <DescriptionList
                 facts={[
                   [otherSide, otherSideOf(row)],
-                  [t('newsroom.status'), statusOf(row)],
+                  [t('newsroom.status'), renderStatus(statusOf(row))],
                   row.reason !== '' && [t('newsroom.submission.reason'), row.reason],
                 ]}
               />

@@ -5,7 +5,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListToolbar } from '../../ui/list/ListPage.tsx'
@@ -24,7 +24,7 @@ export function PlayTotals({ organisation }: { organisation: { id: string } }): 
   })
   const request = usePagedOperation(listPlayTotals, { params, query: filters.chosen })
   const isByFilm = filters.chosen.by === 'FILM'
-  const columns: Column<Total>[] = [
+  const columns: ListColumn<Total>[] = [
     ...(isByFilm
       ? []
       : [{ key: 'organisation', title: t('terminals.organisation'), cell: (row: Total) => placeName(row.organisationName ?? '') }]),

@@ -10,9 +10,8 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../../shared/form/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useToast } from '../../ui/toast.tsx'
 
 type Slot = ReturnsOf<typeof listSlots>['items'][number]
@@ -27,7 +26,7 @@ export function Schedule({ organisation }: { organisation: { id: string } }): Re
   const organisationId = organisation.id
   const t = useT()
   const request = useOperation(listSlots, { params: { organisationId } })
-  const columns: Column<Slot>[] = [
+  const columns: ListColumn<Slot>[] = [
     { key: 'weekday', title: t('terminals.schedule.weekday'), cell: (slot) => formatWeekday(slot.weekday) },
     { key: 'time', title: t('terminals.schedule.time'), cell: (slot) => slot.time },
     { key: 'film', title: t('terminals.schedule.film'), cell: (slot) => slot.title, namesRow: true },
@@ -42,7 +41,8 @@ export function Schedule({ organisation }: { organisation: { id: string } }): Re
     {
       key: 'state',
       title: t('terminals.state'),
-      cell: ({ state }) => <StatusBadge tone={tones[state]}>{t(slotStates.words[state])}</StatusBadge>,
+      cell: ({ state }) => t(slotStates.words[state]),
+      tone: ({ state }) => tones[state],
     },
   ]
   return (

@@ -10,11 +10,11 @@ import { useOperation } from '../../../shared/query.ts'
 import { dateTimeText } from '../../ui/dates.ts'
 import { KeyFigures } from '../../ui/KeyFigures.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useList } from '../../ui/list/useList.ts'
+import { renderCell } from '../../ui/list/renderCell.tsx'
 import { pathTo } from '../../ui/urls.ts'
 import { PairForm, type Terminal, TerminalActions } from './TerminalForms.tsx'
 
@@ -26,13 +26,14 @@ const looks = {
 } as const
 const refresh = { refetchInterval: 60_000 }
 
-const columnsOf = (t: typeof translate): (Column<Terminal> & { title: string })[] => [
+const columnsOf = (t: typeof translate): (ListColumn<Terminal> & { title: string })[] => [
   { key: 'organisationName', title: t('terminals.organisation'), cell: (row) => placeName(row.organisationName), namesRow: true },
   { key: 'name', title: t('terminals.name'), cell: (row) => row.name },
   {
     key: 'state',
     title: t('terminals.state'),
-    cell: ({ state }) => <StatusBadge tone={looks[state].tone}>{t(terminalStates.words[state])}</StatusBadge>,
+    cell: ({ state }) => t(terminalStates.words[state]),
+    tone: ({ state }) => looks[state].tone,
   },
   { key: 'seenAt', title: t('terminals.seenAt'), cell: (row) => dateTimeText(row.seenAt) },
   ...[
@@ -41,7 +42,14 @@ const columnsOf = (t: typeof translate): (Column<Terminal> & { title: string })[
       title: t('terminals.lineup'),
       cell: (row: Terminal) => t(row.isCurrent ? 'terminals.current' : 'terminals.notCurrent'),
     },
-    { key: 'usedBytes', title: t('terminals.used'), cell: (row: Terminal) => formatBytes(row.usedBytes), number: true },
+    {
+      key: 'usedBytes',
+      title: t('terminals.used'),
+      cell: (row: Terminal) => formatBytes(row.usedBytes),
+      value: (row: Terminal) => row.usedBytes / 1e6,
+      exportUnit: 'MB',
+      number: true,
+    },
     { key: 'fault', title: t('terminals.fault'), cell: ({ fault }: Terminal) => (fault === null ? '' : t(terminalFaults.words[fault])) },
   ].map((column) => ({ ...column, hideWhenNarrow: true })),
 ]
@@ -97,7 +105,7 @@ function TerminalDetail({ terminal }: { terminal: Terminal }): ReactElement {
     <div className="stack">
       <DescriptionList
         facts={[
-          ...columnsOf(t).map(({ title, cell }) => [title, cell(terminal)] as const),
+          ...columnsOf(t).map((column) => [column.title, renderCell(column, terminal)] as const),
           [t('terminals.free'), freeBytes !== null && formatBytes(freeBytes)],
           [t('terminals.pairedAt'), dateTimeText(pairedAt)],
           repairedAt !== null && [t('terminals.repairedAt'), `${dateTimeText(repairedAt)} ${repairNote ?? ''}`],

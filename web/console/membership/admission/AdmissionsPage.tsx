@@ -18,7 +18,7 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
 const consoleComponents: Face = { Form: CaseForm, Link: PlaceLink }
@@ -72,11 +72,11 @@ export function AdmissionsPage({ organisation: { id: organisationId } }: { organ
   )
 }
 
-function useColumns(items: readonly Row[], organisationId: string, ended: boolean): Column<Row>[] {
+function useColumns(items: readonly Row[], organisationId: string, ended: boolean): ListColumn<Row>[] {
   const t = useT()
   const showsBranch = items.some((row) => row.organisationId !== organisationId)
   return [
-    { key: 'name', title: t('admission.name'), cell: (row) => <b>{nameAmong(row, items)}</b> },
+    { key: 'name', title: t('admission.name'), isBold: true, cell: (row) => nameAmong(row, items) },
     ...(showsBranch
       ? [{ key: 'branch', title: t('admission.branch'), hideWhenNarrow: true, cell: (row: Row) => placeName(row.organisationName) }]
       : []),
@@ -91,6 +91,7 @@ function useColumns(items: readonly Row[], organisationId: string, ended: boolea
           {daysOf(row) || '—'} {row.next?.late === true && <StatusBadge tone="late">{t('shared.turn.late')}</StatusBadge>}
         </span>
       ),
+      value: (row) => (row.next?.late === true ? `${daysOf(row)} ${t('shared.turn.late')}` : daysOf(row)),
     },
     { key: 'missing', title: t('admission.missing'), hideWhenNarrow: true, cell: (row) => lacking(row) || '—' },
   ]

@@ -11,11 +11,12 @@ import { useOperation } from '../../../shared/query.ts'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { KeyFigures } from '../../ui/KeyFigures.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListToolbar } from '../../ui/list/ListPage.tsx'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
+import type { PlainValue } from '../../ui/list/tableProps.ts'
 import { pathTo } from '../../ui/urls.ts'
 import { splitUnpaid } from './splitUnpaid.ts'
 import '../../portal/overview/translations.ts'
@@ -194,46 +195,52 @@ function Totals({ row, period }: { row: Row; period: string }): ReactElement {
   )
 }
 
-const owingCell = (row: Row): ReactNode => (row.ledgers === 0 || hasNoDues(row) ? '—' : row.total?.owing)
+const owingCell = (row: Row): PlainValue => (row.ledgers === 0 || hasNoDues(row) ? '—' : row.total?.owing)
 
 /** An exported file has the same columns in every period, with all unpaid dues in one. */
-function useColumns(byUnit: boolean, sum: Row): Column<Row>[] {
+function useColumns(byUnit: boolean, sum: Row): ListColumn<Row>[] {
   const t = useT()
   const thisMonth = useToday().slice(0, 7)
-  const counts = (['branches', 'ledgers'] as const).map((key): Column<Row> => ({
+  const counts = (['branches', 'ledgers'] as const).map((key): ListColumn<Row> => ({
     key,
     title: t(`duesSummary.${key}`),
     number: true,
     cell: (row) => row[key],
   }))
   const titleOf = (key: AmountName) => t('overview.column', { name: t(`duesSummary.${key}`), unit: t('duesSummary.yuan') })
-  const amountCell = (key: AmountName, withheld: string) => (row: Row) => {
+  const amountValue =
+    (key: AmountName) =>
+    (row: Row): PlainValue => {
+      if (hasNoDues(row)) return null
+      const fen = findAmount(row, key, thisMonth)
+      return fen === undefined ? t('duesSummary.withheldInFile') : formatFenAsYuan(fen)
+    }
+  const amountCell = (key: AmountName) => (row: Row) => {
     if (hasNoDues(row)) return '—'
     const fen = findAmount(row, key, thisMonth)
-    if (fen === undefined) return withheld
+    if (fen === undefined) return t('duesSummary.withheld')
     const isLate = (key === 'unpaid' || key === 'overdue') && fen > 0
     return <span className={isLate ? 'late' : undefined}>{formatFenAsYuan(fen)}</span>
   }
-  const amount = (key: AmountName): Column<Row> => ({
+  const amount = (key: AmountName): ListColumn<Row> => ({
     key,
     title: titleOf(key),
     number: true,
-    cell: amountCell(key, t('duesSummary.withheld')),
-    exportAs: { [titleOf(key)]: amountCell(key, t('duesSummary.withheldInFile')) },
+    cell: amountCell(key),
+    value: amountValue(key),
   })
-  const nameTitle = t(byUnit ? 'overview.list.name' : 'duesSummary.month')
   return [
     {
       key: 'name',
-      title: nameTitle,
+      title: t(byUnit ? 'overview.list.name' : 'duesSummary.month'),
       cell: ({ id, name }) => (id === thisMonth ? t('duesSummary.running', { month: name }) : placeName(name)),
-      exportAs: { [nameTitle]: ({ name }) => name },
+      value: ({ name }) => name,
     },
     amount('due'),
     amount('received'),
     ...listUnpaidParts(sum, thisMonth).map((key, n) => ({
       ...amount(key),
-      exportAs: n === 0 ? { [titleOf('unpaid')]: amountCell('unpaid', t('duesSummary.withheldInFile')) } : {},
+      exportAs: n === 0 ? { [titleOf('unpaid')]: amountValue('unpaid') } : {},
     })),
     amount('credit'),
     { key: 'owing', title: t('duesSummary.notPaid'), number: true, cell: owingCell, exportAs: { [t('duesSummary.owing')]: owingCell } },

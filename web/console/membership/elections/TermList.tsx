@@ -9,10 +9,11 @@ import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { OrganisationPane } from '../../portal/overview/OrganisationTreeTable.tsx'
 import { KeyFigures } from '../../ui/KeyFigures.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
+import type { Tone } from '../../ui/list/StatusBadge.tsx'
+import { statusCell } from '../../ui/list/renderCell.tsx'
 import '../../portal/overview/translations.ts'
 
 type Row = ReturnsOf<typeof listTerms>['items'][number]
@@ -79,16 +80,17 @@ export function TermList({ organisationId }: { organisationId: string }): ReactE
   )
 }
 
-function useColumns(): Column<Row>[] {
+function useColumns(): ListColumn<Row>[] {
   const t = useT()
   const language = useLanguage()
   return [
-    { key: 'name', title: t('overview.list.name'), cell: ({ name }) => <b>{placeName(name)}</b> },
+    { key: 'name', title: t('overview.list.name'), isBold: true, cell: ({ name }) => placeName(name) },
     { key: 'trail', title: t('overview.list.superiors'), cell: ({ trail }) => placeName(trail, 'short') || '—', hideWhenNarrow: true },
     {
       key: 'status',
       title: t('terms.status'),
-      cell: ({ status }) => <StatusBadge tone={tones[status]}>{t(termStatuses.words[status])}</StatusBadge>,
+      cell: ({ status }) => t(termStatuses.words[status]),
+      tone: ({ status }) => tones[status],
     },
     { key: 'seq', title: t('terms.seq'), cell: ({ seq }) => (seq === null ? '—' : t('terms.nth', { seq })), hideWhenNarrow: true },
     {
@@ -99,10 +101,10 @@ function useColumns(): Column<Row>[] {
     {
       key: 'stage',
       title: t('terms.stage'),
-      cell: ({ election, status }) => {
-        if (election !== null) return <StatusBadge tone="accent">{t(election.stage)}</StatusBadge>
-        return status === 'ENDING' || status === 'ENDED' ? t(termViews.words.NOT_STARTED) : '—'
-      },
+      ...statusCell(({ election, status }) => {
+        if (election !== null) return ['accent', t(election.stage)]
+        return [undefined, status === 'ENDING' || status === 'ENDED' ? t(termViews.words.NOT_STARTED) : '—']
+      }),
     },
   ]
 }

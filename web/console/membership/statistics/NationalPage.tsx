@@ -11,7 +11,7 @@ import {
 import type { ReturnsOf } from '#contract/operation'
 import { formatDate } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { translate, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { NewPhoneCodes } from '../../administration/activation/NewPhoneCodes.tsx'
@@ -21,8 +21,7 @@ import { usePermission } from '../../ui/permissions.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { MemberPane } from '../../directory/members/MemberPane.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { RosterFiles } from './RosterFiles.tsx'
@@ -67,7 +66,7 @@ export function NationalPage({ organisation: { id: organisationId } }: { organis
   )
 }
 
-function useColumns(organisationId: string): Column<Difference>[] {
+function useColumns(organisationId: string): ListColumn<Difference>[] {
   const t = useT()
   return [
     { key: 'name', title: t('statistics.national.person'), cell: (row) => row.name },
@@ -76,12 +75,15 @@ function useColumns(organisationId: string): Column<Difference>[] {
     {
       key: 'kind',
       title: t('statistics.national.kind'),
-      cell: ({ kind }) => <StatusBadge tone={tones[kind]}>{t(differenceKinds.words[kind])}</StatusBadge>,
+      cell: ({ kind }) => t(differenceKinds.words[kind]),
+      tone: ({ kind }) => tones[kind],
     },
     {
       key: 'what',
       title: t('statistics.national.what'),
       cell: (row) => <FieldDifferences organisationId={organisationId} difference={row} />,
+      value: ({ fields, note }) =>
+        [...fields.map((field) => `${t(nationalItems.words[field.item])} ${describeValues(field)}`), ...(note ? [t(note)] : [])].join(' '),
     },
   ]
 }
@@ -116,6 +118,9 @@ function RosterUpload({ organisationId, uploaded }: { organisationId: string; up
   )
 }
 
+const describeValues = ({ here, there }: Difference['fields'][number]): string =>
+  translate('statistics.national.both', { here: translate(here) || '—', there: translate(there) || '—' })
+
 function FieldDifferences({
   organisationId,
   difference: { memberId, name, fields, note },
@@ -143,7 +148,7 @@ function FieldDifferences({
         const item = t(nationalItems.words[field.item])
         return (
           <p key={field.item}>
-            <b>{item}</b> {t('statistics.national.both', { here: t(field.here) || '—', there: t(field.there) || '—' })}{' '}
+            <b>{item}</b> {describeValues(field)}{' '}
             {field.canTake && canEdit && (
               <button
                 type="button"

@@ -20,7 +20,7 @@ import '../../ui/list/filterTranslations.ts'
 import { useFirstMatches } from '../../ui/list/useFirstMatches.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
 type Row = ReturnsOf<typeof listTransfers>['items'][number]
@@ -94,11 +94,11 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
   )
 }
 
-function useColumns(): Column<Row>[] {
+function useColumns(): ListColumn<Row>[] {
   const t = useT()
   const localize = useLocalize()
   return [
-    { key: 'name', title: t('transfers.name'), cell: ({ name }) => <b>{name}</b> },
+    { key: 'name', title: t('transfers.name'), isBold: true, cell: ({ name }) => name },
     { key: 'from', title: t('listFilters.origin'), cell: ({ from }) => placeName(from) },
     { key: 'to', title: t('listFilters.destination'), cell: ({ to }) => placeName(to) },
     {
@@ -114,6 +114,8 @@ function useColumns(): Column<Row>[] {
           )}
         </>
       ),
+      value: ({ stateWords, waitsAt, stuck }) =>
+        [localize(stateWords), waitsAt, stuck && `${t('transfers.stuck')} ${localize(stuck)}`].filter(Boolean).join(' '),
     },
     { key: 'due', title: t('transfers.due'), cell: ({ due }) => dateText(due), hideWhenNarrow: true },
     { key: 'validUntil', title: t('transfers.validUntil'), cell: ({ validUntil }) => dateText(validUntil), hideWhenNarrow: true },

@@ -13,14 +13,14 @@ import { useSession } from '../../../shared/session.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { type ListColumn, DataTable } from '../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListToolbar } from '../../ui/list/ListPage.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { phases, stepColumns, type Target, yearEndPath } from './columns.ts'
 import { type Reminded, ReminderResult } from './ReminderResult.tsx'
-import { StepCell } from './StepCell.tsx'
+import { describeStep, StepCell } from './StepCell.tsx'
 import { useYearEnd, type YearEnd } from './useYearEnd.ts'
 import { requestId } from '../../../shared/requestId.ts'
 import './translations.ts'
@@ -78,16 +78,38 @@ export function YearEndPage({ organisation }: { organisation: Organisation }): R
       () => {},
     )
 
-  function renderStep({ organisationId, kind, cells }: Row, step: YearEndStep): ReactNode {
-    const cell = cells[step]
-    if (cell === undefined) return <span className="quiet">{t(slow.isFetching ? 'yearEnd.counting' : 'yearEnd.notCounted')}</span>
-    return <StepCell step={step} cell={cell} target={{ organisationId, year, kind, isHome: organisationId === post?.organisationId }} />
-  }
+  const targetOf = ({ organisationId, kind }: Row): Target => ({
+    organisationId,
+    year,
+    kind,
+    isHome: organisationId === post?.organisationId,
+  })
+  const uncounted = t(slow.isFetching ? 'yearEnd.counting' : 'yearEnd.notCounted')
+  const stepColumn = (step: YearEndStep): ListColumn<Row> => ({
+    key: step,
+    title: t(yearEndSteps.words[step]),
+    cell(row) {
+      const cell = row.cells[step]
+      return cell ? <StepCell step={step} cell={cell} target={targetOf(row)} /> : <span className="quiet">{uncounted}</span>
+    },
+    value(row) {
+      const cell = row.cells[step]
+      return cell
+        ? describeStep({ step, cell, target: targetOf(row) })
+            .join(' ')
+            .trim()
+        : uncounted
+    },
+  })
 
-  function renderName({ organisationId, kind, name }: Row): ReactNode {
-    if (kind === 'total') return <b>{t('yearEnd.total')}</b>
-    if (kind === 'own') return t('yearEnd.own')
-    return kind === 'branch' ? placeName(name) : <Link href={yearEndPath({ organisationId, year })}>{placeName(name)}</Link>
+  const nameOf = ({ kind, name }: Row): string => (kind === 'total' || kind === 'own' ? t(`yearEnd.${kind}`) : placeName(name))
+  function renderName(row: Row): ReactNode {
+    if (row.kind === 'total') return <b>{nameOf(row)}</b>
+    return row.kind === 'committee' ? (
+      <Link href={yearEndPath({ organisationId: row.organisationId, year })}>{nameOf(row)}</Link>
+    ) : (
+      nameOf(row)
+    )
   }
 
   const renderReminder = ({ reminder }: Row): ReactNode =>
@@ -112,14 +134,14 @@ export function YearEndPage({ organisation }: { organisation: Organisation }): R
     )
 
   const steps = yearEnd?.isTooLarge === true ? (['LOCK'] as const) : yearEndSteps
-  const columns: Column<Row>[] = [
-    { key: 'name', title: t('yearEnd.unit'), cell: renderName, namesRow: true },
-    ...steps.map((step) => ({ key: step, title: t(yearEndSteps.words[step]), cell: (row: Row) => renderStep(row, step) })),
+  const columns: ListColumn<Row>[] = [
+    { key: 'name', title: t('yearEnd.unit'), cell: renderName, value: nameOf, namesRow: true },
+    ...steps.map(stepColumn),
     {
       key: 'reminder',
       title: t('yearEnd.lastReminder'),
       cell: renderReminder,
-      exportAs: { [t('yearEnd.lastReminder')]: ({ reminder }) => reminder && dayOf(new Date(reminder.at)) },
+      value: ({ reminder }) => reminder && dayOf(new Date(reminder.at)),
     },
     { key: 'action', title: t('yearEnd.action'), cell: renderAction, exportAs: {} },
   ]
@@ -152,7 +174,7 @@ export function YearEndPage({ organisation }: { organisation: Organisation }): R
             {loaded.isTooLarge ? (
               <Alert type="info" showIcon title={t('yearEnd.tooLarge')} />
             ) : (
-              <Phases yearEnd={loaded} renderStep={(step) => sum && renderStep(sum, step)} />
+              <Phases yearEnd={loaded} renderStep={(step) => sum && stepColumn(step).cell(sum)} />
             )}
             <DataTable label={title} columns={columns} rows={rows} idOf={idOf} embedded />
             <p className="quiet">{t('yearEnd.legend')}</p>

@@ -8,8 +8,7 @@ import { periodNameWithYear } from '../../../shared/period.ts'
 import { dutyName } from '../../../shared/party-life/duties/ruleName.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { pathTo } from '../../ui/urls.ts'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { Column, ListColumn } from '../../ui/list/DataTable.tsx'
 import { dutyTones } from './dutyTones.ts'
 import { type OrganisationToHelp, SecretaryPhone } from './SecretaryPhone.tsx'
 import './duties.css'
@@ -18,9 +17,11 @@ export type Duty = z.output<typeof Shape>
 
 export const keyOf = ({ organisationId, ruleId, period }: Duty): string => `${organisationId}~${ruleId}~${period}`
 
+const hasCount = ({ period, required }: Duty): boolean => period !== '-' && required !== 0
+
 /** 已开展 2 次（要求 1 次）. A duty without a period or a required number has no count. */
-export const formatProgress = ({ period, done, required }: Duty, t: ReturnType<typeof useT>): string =>
-  period === '-' || required === 0 ? '—' : t('console.duties.progress', { done, required })
+export const formatProgress = (duty: Duty, t: ReturnType<typeof useT>): string =>
+  hasCount(duty) ? t('console.duties.progress', { done: duty.done, required: duty.required }) : '—'
 
 /** Returns a function that says who sent a reminder and when. */
 export function useReminderText(): (reminder: Duty['reminder']) => string {
@@ -36,38 +37,49 @@ export function useReminderText(): (reminder: Duty['reminder']) => string {
       : '—'
 }
 
-const periodColumn = (t: ReturnType<typeof useT>): Column<Pick<Duty, 'period'>> => ({
+const periodColumn = (t: ReturnType<typeof useT>): ListColumn<Pick<Duty, 'period'>> => ({
   key: 'period',
   title: t('console.duties.period'),
   cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodNameWithYear(period, t)),
 })
 
-const stateColumn = (t: ReturnType<typeof useT>): Column<Pick<Duty, 'state' | 'stateName'>> => ({
+const stateColumn = (t: ReturnType<typeof useT>): ListColumn<Pick<Duty, 'state' | 'stateName'>> => ({
   key: 'state',
   title: t('console.duties.state'),
-  cell: ({ state, stateName }) => <StatusBadge tone={dutyTones[state]}>{t(stateName ?? dutyStates.words[state])}</StatusBadge>,
+  cell: ({ state, stateName }) => t(stateName ?? dutyStates.words[state]),
+  tone: ({ state }) => dutyTones[state],
 })
 
-export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {
+export function useDutyColumns(showsOrganisation: boolean): ListColumn<Duty>[] {
   const t = useT()
   const localize = useLocalize()
   const formatReminder = useReminderText()
-  const columns: (Column<Duty> | false)[] = [
+  const columns: (ListColumn<Duty> | false)[] = [
     showsOrganisation && {
       key: 'organisation',
       title: t('console.duties.organisation'),
-      cell: (row) => <b>{placeName(row.organisationName)}</b>,
+      isBold: true,
+      cell: (row) => placeName(row.organisationName),
     },
     { key: 'rule', title: t('console.duties.rule'), cell: (row) => dutyName(row, t) },
     periodColumn(t),
     stateColumn(t),
     // In a list of several branches a count would invite comparison, so it appears only in the detail pane.
-    !showsOrganisation && { key: 'done', title: t('console.duties.done'), cell: (row) => formatProgress(row, t) },
+    !showsOrganisation && {
+      key: 'done',
+      title: t('console.duties.done'),
+      cell: (row) => formatProgress(row, t),
+      exportAs: {
+        [t('lists.doneCount')]: (row) => (hasCount(row) ? row.done : null),
+        [t('lists.requiredCount')]: (row) => (hasCount(row) ? row.required : null),
+      },
+    },
     { key: 'reminder', title: t('console.duties.reminder'), cell: (row) => formatReminder(row.reminder) },
     {
       key: 'why',
       title: t('console.duties.sentence'),
       cell: (row) => <span className="quiet duty-reason">{localize(row.why)}</span>,
+      value: (row) => localize(row.why),
       hideWhenNarrow: true,
     },
   ]

@@ -6,13 +6,13 @@ import type { z } from 'zod'
 import { type DoorCheck as Shape, listDoorChecks } from '#contract/party-life/passes'
 import { formatDateTime } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { translate, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
+import { renderStatus, type Status, statusCell } from '../../ui/list/renderCell.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
 type DoorCheck = z.output<typeof Shape>
@@ -47,16 +47,10 @@ export function DoorChecks({ organisation }: { organisation: Organisation }) {
   )
 }
 
-function AdmittedBadge({ admitted }: { admitted: boolean }) {
-  const t = useT()
-  return (
-    <StatusBadge tone={admitted ? 'ok' : 'wait'}>
-      {t(admitted ? 'console.floating.door.admitted' : 'console.floating.door.notAdmitted')}
-    </StatusBadge>
-  )
-}
+const describeDecision = ({ admitted }: { admitted: boolean }): Status =>
+  admitted ? ['ok', translate('console.floating.door.admitted')] : ['wait', translate('console.floating.door.notAdmitted')]
 
-function useDoorColumns(): Column<DoorCheck>[] {
+function useDoorColumns(): ListColumn<DoorCheck>[] {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
@@ -65,14 +59,11 @@ function useDoorColumns(): Column<DoorCheck>[] {
     {
       key: 'name',
       title: t('console.floating.name'),
-      cell: (row) => (
-        <>
-          <b>{row.name || '—'}</b>
-          {row.elsewhere && <span className="tag">{t('console.floating.door.elsewhereShort')}</span>}
-        </>
-      ),
+      isBold: true,
+      cell: (row) => row.name || '—',
+      tags: (row) => [row.elsewhere && t('console.floating.door.elsewhereShort')],
     },
-    { key: 'admitted', title: t('console.floating.door.decision'), cell: (row) => <AdmittedBadge admitted={row.admitted} /> },
+    { key: 'admitted', title: t('console.floating.door.decision'), ...statusCell(describeDecision) },
     { key: 'outcome', title: t('console.floating.door.outcome'), cell: (row) => localize(row.sentence) },
     { key: 'branch', title: t('console.floating.homeBranch'), cell: (row) => placeName(row.branch || '—'), hideWhenNarrow: true },
     { key: 'note', title: t('console.floating.note'), cell: (row) => row.note || '—', hideWhenNarrow: true },
@@ -87,7 +78,7 @@ function DoorPane({ check }: { check: DoorCheck }) {
   return (
     <>
       <p className="member-name">
-        <b>{check.name || '—'}</b> <AdmittedBadge admitted={check.admitted} />
+        <b>{check.name || '—'}</b> {renderStatus(describeDecision(check))}
       </p>
       <p>{localize(check.sentence)}</p>
       {check.elsewhere && (

@@ -7,7 +7,7 @@ import { useState } from 'react'
 import type { z } from 'zod'
 import { listTrustedKeys, rotateIssuerKey, type TrustedKey as Shape, withdrawKey } from '#contract/party-life/passes'
 import { formatDate, formatDateTime } from '../../../shared/dates.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { translate, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { newIdFor, useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
@@ -18,7 +18,8 @@ import { useToast } from '../../ui/toast.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
+import { renderStatus, type Status, statusCell } from '../../ui/list/renderCell.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { isIssuer } from './sections.ts'
 
@@ -63,13 +64,19 @@ export function IssuerKeys({ organisation }: { organisation: Organisation }) {
   )
 }
 
-function useKeyColumns(showsOwner: boolean): Column<TrustedKey>[] {
+function useKeyColumns(showsOwner: boolean): ListColumn<TrustedKey>[] {
   const t = useT()
   const language = useLanguage()
-  const columns: (Column<TrustedKey> | false)[] = [
-    { key: 'kid', title: t('console.floating.keys.kid'), cell: (row) => <code>{row.kid}</code> },
-    { key: 'state', title: t('console.floating.state'), cell: (row) => <KeyState issuerKey={row} /> },
-    showsOwner && { key: 'organisation', title: t('console.floating.keys.whose'), cell: (row) => <KeyOwner issuerKey={row} /> },
+  const today = useToday()
+  const columns: (ListColumn<TrustedKey> | false)[] = [
+    { key: 'kid', title: t('console.floating.keys.kid'), cell: (row) => <code>{row.kid}</code>, value: (row) => row.kid },
+    { key: 'state', title: t('console.floating.state'), ...statusCell((row) => describeKeyState(row, today)) },
+    showsOwner && {
+      key: 'organisation',
+      title: t('console.floating.keys.whose'),
+      cell: (row) => <KeyOwner issuerKey={row} />,
+      value: ({ name, purpose }) => (purpose === 'ISSUER' ? name : `${name} ${t(`console.floating.keys.purpose.${purpose}`)}`),
+    },
     { key: 'from', title: t('console.floating.keys.validFrom'), cell: (row) => formatDate(row.validFrom, language) },
     {
       key: 'until',
@@ -82,12 +89,10 @@ function useKeyColumns(showsOwner: boolean): Column<TrustedKey>[] {
   return columns.filter((column) => column !== false)
 }
 
-function KeyState({ issuerKey: { withdrawnAt, validUntil } }: { issuerKey: TrustedKey }) {
-  const t = useT()
-  const today = useToday()
-  if (withdrawnAt !== null) return <StatusBadge tone="bad">{t('console.floating.keys.withdrawn')}</StatusBadge>
-  if (validUntil !== null && validUntil < today) return <StatusBadge tone="calm">{t('console.floating.keys.ended')}</StatusBadge>
-  return <StatusBadge tone="ok">{t('console.floating.keys.good')}</StatusBadge>
+function describeKeyState({ withdrawnAt, validUntil }: TrustedKey, today: string): Status {
+  if (withdrawnAt !== null) return ['bad', translate('console.floating.keys.withdrawn')]
+  if (validUntil !== null && validUntil < today) return ['calm', translate('console.floating.keys.ended')]
+  return ['ok', translate('console.floating.keys.good')]
 }
 
 /** Creates a new signing key. Passes signed with the previous key stay valid until they expire. */
@@ -155,13 +160,14 @@ interface KeyPaneProps {
 }
 
 function KeyPane({ issuerKey, seenFrom, withdraws }: KeyPaneProps) {
+  const today = useToday()
   const t = useT()
   const language = useLanguage()
   const [withdrawing, setWithdrawing] = useState(false)
   return (
     <>
       <p className="member-name">
-        <code>{issuerKey.kid}</code> <KeyState issuerKey={issuerKey} />
+        <code>{issuerKey.kid}</code> {renderStatus(describeKeyState(issuerKey, today))}
       </p>
       <DescriptionList
         facts={[

@@ -13,7 +13,7 @@ import {
 } from '#contract/party-life/participations'
 import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, translate, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
@@ -23,8 +23,9 @@ import { useToast } from '../../ui/toast.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { Tone } from '../../ui/list/StatusBadge.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
+import { renderStatus, type Status, statusCell } from '../../ui/list/renderCell.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
 type Participation = z.output<typeof Shape>
@@ -79,39 +80,42 @@ export function Participations({ organisation }: { organisation: Organisation })
   )
 }
 
-/** Shows whether a record is disputed, and the outcome. */
-function DisputeBadge({ dispute }: Pick<Participation, 'dispute'>) {
-  const t = useT()
-  if (dispute === null) return '—'
-  if (dispute.answer === null) return <StatusBadge tone="late">{t('console.floating.took.open')}</StatusBadge>
-  return <StatusBadge tone="ok">{t(`console.floating.took.outcome.${dispute.answer.outcome}`)}</StatusBadge>
+/** Tells whether a record is disputed, and the outcome. */
+function describeDispute({ dispute }: Pick<Participation, 'dispute'>): Status {
+  if (dispute === null) return [undefined, '—']
+  if (dispute.answer === null) return ['late', translate('console.floating.took.open')]
+  return ['ok', translate(`console.floating.took.outcome.${dispute.answer.outcome}`)]
 }
 
-function AttendanceBadge({ attendance }: Pick<Participation, 'attendance'>) {
-  const t = useT()
-  return <StatusBadge tone={attendanceTones[attendance]}>{t(participationStates.words[attendance])}</StatusBadge>
+const describeAttendance = ({ attendance }: Participation): Status => [
+  attendanceTones[attendance],
+  translate(participationStates.words[attendance]),
+]
+
+/** Returns the gathering kinds, or nothing if the title already names them. */
+function describeKinds({ title, kinds }: Participation): string {
+  const names = kinds.map((kind) => translate(segmentKinds.words[kind]))
+  return names.every((name) => title.includes(name)) ? '' : names.join(' · ')
 }
 
-/** Shows the title, and the gathering kinds if the title does not already name them. */
-function ParticipationTitle({ participation: { title, kinds } }: { participation: Participation }) {
-  const t = useT()
-  const names = kinds.map((kind) => t(segmentKinds.words[kind]))
-  return (
-    <>
-      {title} {!names.every((name) => title.includes(name)) && <small>{names.join(' · ')}</small>}
-    </>
-  )
-}
-
-export function useParticipationColumns(): Column<Participation>[] {
+export function useParticipationColumns(): ListColumn<Participation>[] {
   const t = useT()
   const language = useLanguage()
   return [
     { key: 'on', title: t('console.floating.took.on'), cell: (row) => formatDate(row.on, language) },
-    { key: 'name', title: t('console.floating.name'), cell: (row) => <b>{row.name}</b> },
-    { key: 'title', title: t('console.floating.took.what'), cell: (row) => <ParticipationTitle participation={row} /> },
-    { key: 'attendance', title: t('console.floating.took.how'), cell: (row) => <AttendanceBadge attendance={row.attendance} /> },
-    { key: 'dispute', title: t('console.floating.took.dispute'), cell: (row) => <DisputeBadge dispute={row.dispute} /> },
+    { key: 'name', title: t('console.floating.name'), isBold: true, cell: (row) => row.name },
+    {
+      key: 'title',
+      title: t('console.floating.took.what'),
+      cell: (row) => (
+        <>
+          {row.title} {describeKinds(row) !== '' && <small>{describeKinds(row)}</small>}
+        </>
+      ),
+      value: (row) => `${row.title} ${describeKinds(row)}`.trim(),
+    },
+    { key: 'attendance', title: t('console.floating.took.how'), ...statusCell(describeAttendance) },
+    { key: 'dispute', title: t('console.floating.took.dispute'), ...statusCell(describeDispute) },
     { key: 'host', title: t('console.floating.host'), cell: (row) => placeName(row.hostName), hideWhenNarrow: true },
     { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => placeName(row.homeName), hideWhenNarrow: true },
   ]
@@ -132,7 +136,7 @@ function ParticipationPane({ organisation, participation }: { organisation: Orga
         facts={[
           [t('console.floating.took.on'), formatDate(participation.on, language)],
           [t('console.floating.took.kinds'), participation.kinds.map((kind) => t(segmentKinds.words[kind])).join(' · ')],
-          [t('console.floating.took.how'), <AttendanceBadge key="how" attendance={participation.attendance} />],
+          [t('console.floating.took.how'), renderStatus(describeAttendance(participation))],
           [t('console.floating.host'), participation.hostName],
           [t('console.floating.homeBranch'), participation.homeName],
           [t('console.floating.took.recordedBy'), participation.recordedByName],
@@ -146,9 +150,7 @@ function ParticipationPane({ organisation, participation }: { organisation: Orga
           {dispute.answer !== null && (
             <>
               <h3>{t('console.floating.took.answered')}</h3>
-              <p>
-                <DisputeBadge dispute={dispute} />
-              </p>
+              <p>{renderStatus(describeDispute({ dispute }))}</p>
               <p className="prose">{dispute.answer.text}</p>
               <p className="quiet">
                 {dispute.answer.byName} · {formatDateTime(dispute.answer.at, language)}

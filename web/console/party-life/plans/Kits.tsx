@@ -9,8 +9,7 @@ import { FormError } from '../../ui/field/FormError.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { newIdFor } from '../../../shared/form/draft.ts'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { useList } from '../../ui/list/useList.ts'
 import { KitForm } from './KitForm.tsx'
@@ -50,7 +49,7 @@ export function Kits({ organisationId, above }: { organisationId: string; above?
   )
 }
 
-function useColumns(): Column<Kit>[] {
+function useColumns(): ListColumn<Kit>[] {
   const t = useT()
   return [
     { key: 'month', title: t('console.kits.month'), cell: (kit) => kit.month },
@@ -60,12 +59,8 @@ function useColumns(): Column<Kit>[] {
     {
       key: 'state',
       title: t('console.kits.state'),
-      cell: ({ withdrawnAt }) =>
-        withdrawnAt === null ? (
-          <StatusBadge tone="ok">{t('console.kits.offered')}</StatusBadge>
-        ) : (
-          <StatusBadge tone="calm">{t('console.kits.withdrawn')}</StatusBadge>
-        ),
+      cell: ({ withdrawnAt }) => t(withdrawnAt === null ? 'console.kits.offered' : 'console.kits.withdrawn'),
+      tone: ({ withdrawnAt }) => (withdrawnAt === null ? 'ok' : 'calm'),
     },
   ]
 }

@@ -8,10 +8,9 @@ import { describeEntry } from '../../../shared/party-life/plans/seriesForm.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Offer, OfferForm } from './OfferForm.tsx'
 
 export function Offers({ organisationId, above }: { organisationId: string; above?: ReactNode }): ReactElement {
@@ -55,9 +54,9 @@ export function Offers({ organisationId, above }: { organisationId: string; abov
   )
 }
 
-function useColumns(): Column<Offer>[] {
+function useColumns(): ListColumn<Offer>[] {
   const t = useT()
-  const counts = (['branches', 'adopted', 'outdated', 'declined', 'unanswered'] as const).map((key): Column<Offer> => ({
+  const counts = (['branches', 'adopted', 'outdated', 'declined', 'unanswered'] as const).map((key): ListColumn<Offer> => ({
     key,
     title: t(`console.offers.${key}`),
     cell: (offer) => offer[key],
@@ -70,11 +69,8 @@ function useColumns(): Column<Offer>[] {
     {
       key: 'state',
       title: t('console.kits.state'),
-      cell: ({ withdrawnAt }) => (
-        <StatusBadge tone={withdrawnAt === null ? 'ok' : 'calm'}>
-          {t(withdrawnAt === null ? 'console.kits.offered' : 'console.kits.withdrawn')}
-        </StatusBadge>
-      ),
+      cell: ({ withdrawnAt }) => t(withdrawnAt === null ? 'console.kits.offered' : 'console.kits.withdrawn'),
+      tone: ({ withdrawnAt }) => (withdrawnAt === null ? 'ok' : 'calm'),
     },
   ]
 }

@@ -50,8 +50,9 @@ export function QuestionBank({ organisation: { id: organisationId } }: { organis
         {
           key: 'stem',
           title: t('bank.stem'),
-          cell: (row) => <b>{shorten(row.stem, 32)}</b>,
-          exportAs: { [t('bank.stem')]: (row) => row.stem },
+          isBold: true,
+          cell: (row) => shorten(row.stem, 32),
+          value: (row) => row.stem,
         },
         { key: 'type', title: t('bank.type'), cell: (row) => t(questionTypes.words[row.type]) },
         {
@@ -59,7 +60,7 @@ export function QuestionBank({ organisation: { id: organisationId } }: { organis
           title: t('bank.key'),
           hideWhenNarrow: true,
           cell: (row) => shorten(formatKey(row), 10),
-          exportAs: { [t('bank.key')]: formatKey },
+          value: formatKey,
         },
         { key: 'usage', title: t('bank.usage'), hideWhenNarrow: true, cell: (row) => t(questionUsages.words[row.usage]) },
         { key: 'topic', title: t('bank.topic'), hideWhenNarrow: true, cell: (row) => row.topic },

@@ -11,12 +11,12 @@ import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { newIdFor, useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useList } from '../../ui/list/useList.ts'
+import { statusCell } from '../../ui/list/renderCell.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { useCourseOptions } from './useCourseOptions.ts'
 
@@ -34,7 +34,7 @@ export function Assignments({ organisation: { id: organisationId } }: { organisa
       empty={t('console.assignments.empty')}
       idOf={(row) => row.id}
       columns={[
-        { key: 'title', title: t('console.assignments.title'), cell: (row) => <b>{row.title}</b> },
+        { key: 'title', title: t('console.assignments.title'), isBold: true, cell: (row) => row.title },
         { key: 'audience', title: t('console.assignments.audience'), cell: (row) => t(assignmentAudiences.words[row.audience]) },
         { key: 'courses', title: t('console.assignments.courses'), number: true, cell: (row) => row.courses.length },
         { key: 'by', title: t('console.assignments.by'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
@@ -47,11 +47,8 @@ export function Assignments({ organisation: { id: organisationId } }: { organisa
         {
           key: 'state',
           title: t('console.study.state'),
-          cell: ({ isEnded }) => (
-            <StatusBadge tone={isEnded ? 'calm' : 'ok'}>
-              {t(isEnded ? 'console.assignments.ended' : 'console.assignments.running')}
-            </StatusBadge>
-          ),
+          cell: ({ isEnded }) => t(isEnded ? 'console.assignments.ended' : 'console.assignments.running'),
+          tone: ({ isEnded }) => (isEnded ? 'calm' : 'ok'),
         },
       ]}
       adds={mayAssign && { words: t('console.assignments.new'), newId: () => newIdFor(`assignment.${organisationId}`) }}
@@ -160,18 +157,15 @@ function Completions({
     query: { limit: 100, ...(isFiltered && { incomplete: 'true' as const }) },
   })
   const totals = request.data?.pages[0]
-  const columns: Column<ReturnsOf<typeof listCompletions>['items'][number]>[] = [
-    { key: 'name', title: t('console.study.person'), cell: (row) => <b>{row.name}</b> },
+  const columns: ListColumn<ReturnsOf<typeof listCompletions>['items'][number]>[] = [
+    { key: 'name', title: t('console.study.person'), isBold: true, cell: (row) => row.name },
     { key: 'branch', title: t('console.assignments.branch'), cell: (row) => placeName(row.organisationName) },
     ...assignment.courses.map(({ packId, title }) => ({
       key: packId,
       title,
-      cell: ({ completedPackIds }: { completedPackIds: string[] }) =>
-        completedPackIds.includes(packId) ? (
-          <StatusBadge tone="ok">{t('console.assignments.done')}</StatusBadge>
-        ) : (
-          t('console.assignments.open')
-        ),
+      ...statusCell(({ completedPackIds }: { completedPackIds: string[] }) =>
+        completedPackIds.includes(packId) ? ['ok', t('console.assignments.done')] : [undefined, t('console.assignments.open')],
+      ),
     })),
   ]
   return (

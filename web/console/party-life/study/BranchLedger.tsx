@@ -15,7 +15,7 @@ import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
-import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { type ListColumn, DataTable } from '../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { RuleExplanation } from '../../ui/list/RuleExplanation.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -83,11 +83,11 @@ export function BranchLedger({ organisation }: { organisation: Organisation }) {
   return <SplitView list={list} record={null} onClose={() => {}} />
 }
 
-function useColumns(hasImported: boolean): Column<Row>[] {
+function useColumns(hasImported: boolean): ListColumn<Row>[] {
   const t = useT()
   const localize = useLocalize()
   return [
-    { key: 'name', title: t('console.study.person'), cell: (row) => <b>{row.name}</b> },
+    { key: 'name', title: t('console.study.person'), isBold: true, cell: (row) => row.name },
     { key: 'gatherings', title: t('console.study.gatherings'), number: true, cell: (row) => row.gatherings },
     {
       key: 'hours',

@@ -11,11 +11,13 @@ import { formatBytes } from '../../../shared/formatBytes.ts'
 import { PackParts } from '../../../shared/party-life/study/PackParts.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
+import { renderStatus } from '../../ui/list/renderCell.tsx'
+import { useToday } from '../../ui/field/today.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useDraft } from '../../../shared/form/draft.ts'
 import { workPath } from '../../ui/urls.ts'
 import { PackForm } from './LazyPackForm.tsx'
-import { PackStatus } from './PackStatus.tsx'
+import { describePackStatus } from './packStatus.ts'
 
 type Pack = z.output<typeof PackShape>
 
@@ -36,6 +38,7 @@ export function PackRecord({ packId }: { packId: string }) {
 }
 
 function PackDetails({ pack, onEdit }: { pack: Pack; onEdit: () => void }) {
+  const today = useToday()
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
@@ -47,7 +50,7 @@ function PackDetails({ pack, onEdit }: { pack: Pack; onEdit: () => void }) {
       {review?.notice && <p className="late">{localize(review.notice)}</p>}
       <DescriptionList
         facts={[
-          [t('console.study.state'), <PackStatus key="state" pack={pack} />],
+          [t('console.study.state'), renderStatus(describePackStatus(pack, today))],
           review?.state === 'RETURNED' && [t('console.study.returnReason'), review.returnReason],
           pack.isPublished && [t('console.study.published'), formatDateTime(pack.publishedAt, language)],
           [t('console.study.expires'), pack.expiresOn === null ? t('console.study.noEnd') : formatDate(pack.expiresOn, language)],

@@ -6,12 +6,14 @@ import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { PackForm } from './LazyPackForm.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
+import { statusCell } from '../../ui/list/renderCell.tsx'
+import { useToday } from '../../ui/field/today.ts'
 import { PackRecord } from './PackRecord.tsx'
-import { PackStatus } from './PackStatus.tsx'
+import { describePackStatus } from './packStatus.ts'
 
 type PackRow = z.output<typeof PublishedPackRow>
 
@@ -50,14 +52,22 @@ export function Packs({ organisation }: { organisation: Organisation }) {
   )
 }
 
-function useColumns(): Column<PackRow>[] {
+function useColumns(): ListColumn<PackRow>[] {
+  const today = useToday()
   const t = useT()
   const language = useLanguage()
   return [
-    { key: 'title', title: t('console.study.name'), cell: (row) => <b>{row.title}</b> },
+    { key: 'title', title: t('console.study.name'), isBold: true, cell: (row) => row.title },
     { key: 'parts', title: t('console.study.parts'), cell: (row) => row.kinds.map((kind) => t(partKinds.words[kind])).join(' · ') },
-    { key: 'size', title: t('console.study.size'), number: true, cell: (row) => formatBytes(row.bytes) },
-    { key: 'state', title: t('console.study.state'), cell: (row) => <PackStatus pack={row} /> },
+    {
+      key: 'size',
+      title: t('console.study.size'),
+      number: true,
+      cell: (row) => formatBytes(row.bytes),
+      value: ({ bytes }) => bytes / 1e6,
+      exportUnit: 'MB',
+    },
+    { key: 'state', title: t('console.study.state'), ...statusCell((row) => describePackStatus(row, today)) },
     {
       key: 'published',
       title: t('console.study.published'),

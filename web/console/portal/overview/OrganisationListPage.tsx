@@ -6,7 +6,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { ImportButton, useMayImport } from '../../administration/imports/ImportButton.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../ui/list/ExportListButton.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListToolbar } from '../../ui/list/ListPage.tsx'
@@ -50,8 +50,8 @@ export function OrganisationListPage({ organisation }: { organisation: Organisat
   })
   const { view, ...query } = filters.chosen
   const request = usePagedOperation(searchOrganisations, { query: { ...query, under: organisation.id, limit: 100 } })
-  const columns: Column<ReturnsOf<typeof searchOrganisations>['items'][number]>[] = [
-    { key: 'name', title: t('overview.list.name'), cell: ({ shortName }) => <b>{placeName(shortName)}</b> },
+  const columns: ListColumn<ReturnsOf<typeof searchOrganisations>['items'][number]>[] = [
+    { key: 'name', title: t('overview.list.name'), isBold: true, cell: ({ shortName }) => placeName(shortName) },
     { key: 'kind', title: t('overview.list.kind'), cell: ({ kind }) => t(organisationKinds.words[kind]) },
     { key: 'trail', title: t('overview.list.superiors'), cell: ({ trail }) => placeName(trail, 'short') },
   ]

@@ -12,7 +12,6 @@ import { optionsFrom } from '../../../shared/questions.ts'
 import { useDraft } from '../../../shared/form/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { useList } from '../../ui/list/useList.ts'
 
 const tones = { OPEN: 'wait', DONE: 'ok', REFUSED: 'calm', CANCELLED: 'calm' } as const
@@ -45,11 +44,8 @@ export function PrivacyRequestsPage(): ReactElement {
         {
           key: 'state',
           title: t('privacy.state'),
-          cell: ({ state, isOverdue }) => (
-            <StatusBadge tone={isOverdue ? 'late' : tones[state]}>
-              {isOverdue ? t('privacy.overdue') : t(privacyRequestStates.words[state])}
-            </StatusBadge>
-          ),
+          cell: ({ state, isOverdue }) => (isOverdue ? t('privacy.overdue') : t(privacyRequestStates.words[state])),
+          tone: ({ state, isOverdue }) => (isOverdue ? 'late' : tones[state]),
         },
       ]}
       panes={{ request: requestPane }}

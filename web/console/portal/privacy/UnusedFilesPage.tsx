@@ -27,7 +27,13 @@ export function UnusedFilesPage(): ReactElement {
       idOf={(row) => row.id}
       columns={[
         { key: 'name', title: t('privacy.unused.name'), namesRow: true, cell: (row) => row.name },
-        { key: 'bytes', title: t('privacy.unused.size'), cell: (row) => formatBytes(row.bytes) },
+        {
+          key: 'bytes',
+          title: t('privacy.unused.size'),
+          cell: (row) => formatBytes(row.bytes),
+          value: ({ bytes }) => bytes / 1e6,
+          exportUnit: 'MB',
+        },
         {
           key: 'createdAt',
           title: t('privacy.unused.uploadedAt'),

@@ -3,8 +3,8 @@ import type { listPartnerships } from '#contract/public-services/partnerships'
 import { formatDate } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import type { Column } from '../../ui/list/DataTable.tsx'
-import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
+import type { Tone } from '../../ui/list/StatusBadge.tsx'
 
 export type Row = ReturnsOf<typeof listPartnerships>['items'][number]
 export type CaseList = 'needs' | 'projects' | 'agreements'
@@ -12,19 +12,19 @@ export type CaseList = 'needs' | 'projects' | 'agreements'
 const tones: Record<Row['stage'], Tone> = { REVIEW: 'wait', OPEN: 'accent', ACTIVE: 'wait', DONE: 'ok', STOPPED: 'calm' }
 
 /** Returns the columns of one list of 共建共驻. */
-export function usePartnershipColumns(list: CaseList): Column<Row>[] {
+export function usePartnershipColumns(list: CaseList): ListColumn<Row>[] {
   const t = useT()
   const language = useLanguage()
   const text = (
     key: 'source' | 'category' | 'community' | 'unit' | 'partner' | 'contact' | 'result' | 'spent',
     read: (row: Row) => string | null,
-  ): Column<Row> => ({
+  ): ListColumn<Row> => ({
     key,
     title: t(`partnerships.${key}`),
     cell: (row) => read(row) || '—',
     hideWhenNarrow: key !== 'partner',
   })
-  const day = (key: 'openedOn' | 'due' | 'until', read: (row: Row) => string | null): Column<Row> => ({
+  const day = (key: 'openedOn' | 'due' | 'until', read: (row: Row) => string | null): ListColumn<Row> => ({
     key,
     title: t(`partnerships.${key}`),
     cell(row) {
@@ -34,15 +34,12 @@ export function usePartnershipColumns(list: CaseList): Column<Row>[] {
     exportAs: { [t(`partnerships.${key}`)]: read },
     hideWhenNarrow: true,
   })
-  const title: Column<Row> = { key: 'title', title: t(`partnerships.titles.${list}`), cell: (row) => row.title, namesRow: true }
-  const state: Column<Row> = {
+  const title: ListColumn<Row> = { key: 'title', title: t(`partnerships.titles.${list}`), cell: (row) => row.title, namesRow: true }
+  const state: ListColumn<Row> = {
     key: 'state',
     title: t('partnerships.state'),
-    cell: ({ stage, stateWords, late }) => (
-      <StatusBadge tone={late ? 'late' : tones[stage]}>
-        {late ? t('partnerships.late', { state: t(stateWords) }) : t(stateWords)}
-      </StatusBadge>
-    ),
+    cell: ({ stateWords, late }) => (late ? t('partnerships.late', { state: t(stateWords) }) : t(stateWords)),
+    tone: ({ stage, late }) => (late ? 'late' : tones[stage]),
   }
   const community = text('community', (row) => placeName(row.communityName))
   return {

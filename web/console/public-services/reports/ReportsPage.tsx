@@ -21,8 +21,7 @@ import { useUrlState } from '../../ui/urls.ts'
 import { useToast } from '../../ui/toast.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import { RoutingRulesPage } from './RoutingRulesPage.tsx'
 import { ReportStatistics } from './ReportStatistics.tsx'
 import { ReportRecord } from './ReportRecord.tsx'
@@ -161,38 +160,50 @@ function AreaTotalNote({ organisationId }: { organisationId: string }) {
 }
 
 /** @param ticked ids of the selected rows, or undefined if this view has no bulk assignment */
-function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: string[]) => void): Column<Row>[] {
+function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: string[]) => void): ListColumn<Row>[] {
   const t = useT()
   const language = useLanguage()
+  function unitOf({ proposed, unitName, mentions, state }: Row): string {
+    if (proposed !== null && ticked !== undefined) return t('reports.proposed', { unit: t(handlingUnits[proposed as HandlingUnit]) })
+    return (unitName && placeName(unitName)) ?? (mentions && state === 'NEW' ? t('reports.mentions') : '—')
+  }
   return [
-    { key: 'category', title: t('reports.category'), cell: ({ category }) => <b>{reportCategoryName(category)}</b> },
-    { key: 'words', title: t('reports.said'), cell: ({ words }) => <span className="report-words">{words || '—'}</span> },
+    { key: 'category', title: t('reports.category'), isBold: true, cell: ({ category }) => reportCategoryName(category) },
+    {
+      key: 'words',
+      title: t('reports.said'),
+      cell: ({ words }) => <span className="report-words">{words || '—'}</span>,
+      value: ({ words }) => words,
+    },
     {
       key: 'place',
       title: t('reports.place'),
       hideWhenNarrow: true,
       cell: ({ areaName, address }) => <span className="report-words">{`${placeName(areaName)} ${address}`}</span>,
+      value: ({ areaName, address }) => `${placeName(areaName)} ${address}`,
     },
     {
       key: 'state',
       title: t('console.cases.state'),
       hideWhenNarrow: true,
-      cell: (row) => <StatusBadge tone={reportTone(row)}>{t(row.stateWords)}</StatusBadge>,
+      cell: (row) => t(row.stateWords),
+      tone: (row) => reportTone(row),
     },
     {
       key: 'unit',
       title: t('reports.unit'),
-      cell: ({ id, proposed, unitName, mentions, state }) =>
-        proposed === null || ticked === undefined ? (
-          ((unitName && placeName(unitName)) ?? (mentions && state === 'NEW' ? t('reports.mentions') : '—'))
+      cell: (row) =>
+        row.proposed === null || ticked === undefined ? (
+          unitOf(row)
         ) : (
           <Checkbox
-            checked={ticked.includes(id)}
-            onChange={({ target }) => setTicked(target.checked ? [...ticked, id] : ticked.filter((one) => one !== id))}
+            checked={ticked.includes(row.id)}
+            onChange={({ target }) => setTicked(target.checked ? [...ticked, row.id] : ticked.filter((one) => one !== row.id))}
           >
-            {t('reports.proposed', { unit: t(handlingUnits[proposed as HandlingUnit]) })}
+            {unitOf(row)}
           </Checkbox>
         ),
+      value: unitOf,
     },
     {
       key: 'due',
@@ -202,14 +213,8 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
         [t('lists.submitted')]: ({ madeAt }) => formatTimestamp(madeAt),
         [t('reports.due')]: ({ dueAt }) => dueAt && formatTimestamp(dueAt),
       },
-      cell: ({ dueAt, late }) =>
-        dueAt === null ? (
-          '—'
-        ) : late ? (
-          <StatusBadge tone="late">{formatDateTime(dueAt, language)}</StatusBadge>
-        ) : (
-          formatDateTime(dueAt, language)
-        ),
+      cell: ({ dueAt }) => (dueAt === null ? '—' : formatDateTime(dueAt, language)),
+      tone: ({ dueAt, late }) => (dueAt !== null && late ? 'late' : undefined),
     },
     {
       key: 'more',

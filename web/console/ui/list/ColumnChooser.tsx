@@ -4,22 +4,22 @@ import { Button, Checkbox } from 'antd'
 import { type ReactElement, useRef, useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 import { useUrlState } from '../urls.ts'
-import type { Column } from './tableProps.ts'
+import type { ListColumn } from './tableProps.ts'
 import './translations.ts'
 
 /** A shorter table fits every screen. */
 const minColumns = 4
 
 interface ColumnChoice<Row> {
-  shown: readonly Column<Row>[]
+  shown: readonly ListColumn<Row>[]
   /** The columns that can be hidden: all with a title, except the one that names the row. */
-  optional: readonly Column<Row>[]
+  optional: readonly ListColumn<Row>[]
   setShown: (key: string, isShown: boolean) => void
   showAll: () => void
 }
 
 /** Reads the hidden columns from the address. */
-export function useColumnChoice<Row>(columns: readonly Column<Row>[]): ColumnChoice<Row> {
+export function useColumnChoice<Row>(columns: readonly ListColumn<Row>[]): ColumnChoice<Row> {
   const address = useUrlState()
   const optional = columns.length < minColumns ? [] : columns.slice(1).filter(({ title, namesRow }) => title && !namesRow)
   const hidden = optional.map(({ key }) => key).filter((key) => address.get('hideColumns')?.split(',').includes(key))

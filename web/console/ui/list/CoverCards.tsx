@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from 'react'
 import { Cover } from '../../../shared/illustrations/Cover.tsx'
+import { renderCell } from './renderCell.tsx'
 import type { DataTableProps, RowCover } from './tableProps.ts'
 import './coverCards.css'
 
@@ -24,16 +25,16 @@ export function CoverCards<Row>({ label, columns, rows, idOf, coverOf, getRowPro
       <tbody>
         {rows.map((row) => (
           <tr key={idOf(row)} {...getRowProps(row)}>
-            {columns.map(({ key, title, cell, hideWhenNarrow }, index) => (
-              <td key={key} className={hideWhenNarrow ? 'hide-when-narrow' : undefined}>
+            {columns.map((column, index) => (
+              <td key={column.key} className={column.hideWhenNarrow ? 'hide-when-narrow' : undefined}>
                 {index === 0 ? (
                   <CardPicture {...coverOf(row)} />
                 ) : (
                   <span className="cover-label" aria-hidden="true">
-                    {title}
+                    {column.title}
                   </span>
                 )}
-                {cell(row)}
+                {renderCell(column, row)}
               </td>
             ))}
           </tr>

@@ -3,7 +3,7 @@ import { Loading } from '../../../shared/states.tsx'
 import type { DataTableProps } from './tableProps.ts'
 import './translations.ts'
 
-export type { Column, DataTableProps } from './tableProps.ts'
+export type { Column, DataTableProps, ListColumn } from './tableProps.ts'
 
 const TableView = lazy(async () => ({ default: (await import('./TableView.tsx')).TableView })) as <Row>(
   props: DataTableProps<Row>,

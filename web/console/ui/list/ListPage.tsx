@@ -13,6 +13,7 @@ import { SplitView } from './SplitView.tsx'
 import { FilterFields, type Filters, describeFilters, useFilters } from './filters.tsx'
 import { type RowsQuery, QueryTable, type QueryTableProps } from './QueryTable.tsx'
 import { PrintListButton } from './PrintListButton.tsx'
+import type { ListColumn } from './tableProps.ts'
 import './translations.ts'
 
 interface Pane {
@@ -62,8 +63,11 @@ export function ListToolbar({ request, filters, note, totals, acts, main }: List
 }
 
 interface ListPageProps<Row, Name extends string>
-  extends Omit<QueryTableProps<Row>, 'openId' | 'onOpen' | 'search' | 'embedded'>, Omit<ListToolbarProps, 'request' | 'acts' | 'main'> {
+  extends
+    Omit<QueryTableProps<Row>, 'openId' | 'onOpen' | 'search' | 'embedded' | 'columns'>,
+    Omit<ListToolbarProps, 'request' | 'acts' | 'main'> {
   request: ExportableQuery<Row>
+  columns: readonly ListColumn<Row>[]
   renderActions?: (open: OpenPane<Name>) => ReactNode
   /** The add button: its label, and the id to pass to `beside.new`. */
   adds?: { words: string; newId?: () => string; disabled?: boolean } | false

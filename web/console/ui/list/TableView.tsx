@@ -2,8 +2,9 @@
 import { Button, Checkbox, Table, type TableColumnType } from 'antd'
 import { type ComponentProps, type KeyboardEvent, type MouseEvent, type ReactElement, useLayoutEffect, useRef } from 'react'
 import { useT } from '../../../shared/i18n.ts'
+import { matchesKeyword } from './columnValues.ts'
 import { CoverCards } from './CoverCards.tsx'
-import { useUnmatchedRows } from './tableText.ts'
+import { renderCell } from './renderCell.tsx'
 import type { Column, DataTableProps, Sorting, TableSelection } from './tableProps.ts'
 
 const gridComponents = {
@@ -13,16 +14,14 @@ const gridComponents = {
   header: { cell: (props: ComponentProps<'th'>) => <th {...props} aria-label={undefined} /> },
 }
 
-function toTableColumn<Row>(
-  { key, title, cell, number, namesRow, hideWhenNarrow }: Column<Row>,
-  sorting: Sorting | undefined,
-): TableColumnType<Row> {
+function toTableColumn<Row>(column: Column<Row>, sorting: Sorting | undefined): TableColumnType<Row> {
+  const { key, title, number, namesRow, hideWhenNarrow } = column
   const sortOrder = sorting?.sort === key ? 'ascend' : sorting?.sort === `-${key}` ? 'descend' : null
   return {
     ...(sorting?.fields.includes(key) && { sorter: true, sortOrder }),
     key,
     title,
-    render: (_value, row) => cell(row),
+    render: (_value, row) => renderCell(column, row),
     align: number ? 'end' : undefined,
     rowScope: namesRow ? 'row' : undefined,
     className: hideWhenNarrow ? 'hide-when-narrow' : undefined,
@@ -87,7 +86,7 @@ export function TableView<Row>({
   const t = useT()
   const root = useRef<HTMLDivElement>(null)
   const activeId = useRef<string>(undefined)
-  const unmatched = useUnmatchedRows(root, search)
+  const unmatched = new Set(rows.filter((row) => !matchesKeyword(columns, row, search)).map((row) => idOf(row)))
   const shown = rows.filter((row) => !unmatched.has(idOf(row)))
 
   /** Makes one row the table's tab stop. It bypasses React, because antd would render every cell again on each arrow key. */

@@ -1,19 +1,38 @@
 import type { ReactNode } from 'react'
+import type { Tone } from './StatusBadge.tsx'
+
+/** What a spreadsheet's cell can hold. Null and undefined leave it empty. */
+export type PlainValue = string | number | null | undefined
 
 export interface Column<Row> {
   /** The column can be sorted if this is one of the `sorts` of the list's operation. */
   key: string
   title: ReactNode
   cell: (row: Row) => ReactNode
+  isBold?: boolean
+  /** Shows the cell as a `StatusBadge`, unless it returns undefined. */
+  tone?: (row: Row) => Tone | undefined
+  /** Small labels after the cell. They are exported with its text. */
+  tags?: (row: Row) => readonly (string | false)[]
   /** Aligns the column to the right. */
   number?: boolean
   /** Screen readers announce this cell with the others in its row. */
   namesRow?: boolean
   /** Hides the column when space is limited. */
   hideWhenNarrow?: boolean
-  /** The columns that replace it in an exported file, by title: for a shortened text, a date without its year, or several values. */
-  exportAs?: Record<string, (row: Row) => ReactNode>
+  /** Replaces `cell` in an exported file: for an element, a shortened text, or a number with a unit or separators. */
+  value?: (row: Row) => PlainValue
+  /** The unit of an exported number, which is added to the title in the file. */
+  exportUnit?: string
+  /** The columns that replace it in an exported file, by title: for several values. `{}` leaves it out. */
+  exportAs?: Record<string, (row: Row) => PlainValue>
 }
+
+/** A column of a list that can be exported. Nothing is rendered for an export, so it must have a plain title and value. */
+export type ListColumn<Row> =
+  | (Omit<Column<Row>, 'cell'> & { title: string; cell: (row: Row) => PlainValue })
+  | (Column<Row> & { title: string } & Required<Pick<Column<Row>, 'value'>>)
+  | (Column<Row> & Required<Pick<Column<Row>, 'exportAs'>>)
 
 export interface TableSelection<Row> {
   has: (row: Row) => boolean
@@ -52,7 +71,7 @@ export interface DataTableProps<Row> {
   sorting?: Sorting | undefined
   /** The number of rows on all pages, if it is known. */
   total?: number | undefined
-  /** Shows only the rows whose text contains all of these words. */
+  /** Shows only the rows whose values contain all of these words. */
   search?: string | undefined
   /** Adds a checkbox to each row; see `useSelection`. */
   selection?: TableSelection<Row> | undefined

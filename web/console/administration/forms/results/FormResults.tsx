@@ -13,11 +13,12 @@ import { TabLinks } from '../../../ui/TabLinks.tsx'
 import { useUrlState } from '../../../ui/urls.ts'
 import { type OfficeForm, resultsPath, useFormParams } from '../officeForm.ts'
 import { PhonePreview } from '../PhonePreview.tsx'
-import { FormStateBadge } from '../StateBadges.tsx'
+import { describeFormState } from '../statuses.ts'
 import { FormActions } from './FormActions.tsx'
 import { MissingUnits, ReplyList } from './ReplyLists.tsx'
 import { Totals } from './Totals.tsx'
 import { RequestLink, Versions } from './Versions.tsx'
+import { renderStatus } from '../../../ui/list/renderCell.tsx'
 
 type Tab = 'totals' | 'replies' | 'missing' | 'preview' | 'versions'
 
@@ -62,7 +63,7 @@ export function FormResults({ form }: { form: OfficeForm }): ReactElement {
             {t('officeForms.toList')}
           </Link>
           <h2>{form.title || t('formDesigner.untitled')}</h2>
-          <FormStateBadge state={form.state} />
+          {renderStatus(describeFormState(form))}
           <span className="quiet">{t(formAudiences.words[form.audience])}</span>
           {form.closesOn !== null && (
             <span className="quiet">{t('formDesigner.acceptsUntil', { day: formatDate(form.closesOn, language) })}</span>

@@ -11,16 +11,17 @@ import { useT } from '../../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../../shared/query.ts'
 import { dateText, dateTimeText } from '../../../ui/dates.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
-import type { Column } from '../../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../../ui/list/DataTable.tsx'
 import { ExportListButton } from '../../../ui/list/ExportListButton.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import { ListPage, ListToolbar } from '../../../ui/list/ListPage.tsx'
 import { QueryTable } from '../../../ui/list/QueryTable.tsx'
+import { statusCell } from '../../../ui/list/renderCell.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 import { type OfficeForm, useFormParams } from '../officeForm.ts'
 import { periodColumns } from '../periodColumns.ts'
 import { ReplyPane } from '../ReplyPanes.tsx'
-import { ReplyStateBadge } from '../StateBadges.tsx'
+import { describeReplyState } from '../statuses.ts'
 
 type ReplyRow = ReturnsOf<typeof listReplies>['items'][number]
 type Unit = ReturnsOf<typeof listMissingUnits>['items'][number]
@@ -45,11 +46,11 @@ export function ReplyList({ form, period, isWithheld }: ListProps & { isWithheld
   })
   const designOf = (number: number | null): FormDesign => form.versions.find(({ version }) => version === number)?.design ?? form.design
   const compiled = new Map(form.versions.map(({ version, design }) => [version, compileDesign(design)]))
-  const senderColumns: Column<ReplyRow>[] = [
+  const senderColumns: ListColumn<ReplyRow>[] = [
     { key: 'unit', title: t('formDesigner.unit'), cell: ({ organisationName }) => placeName(organisationName ?? '—') },
     ...(period === undefined ? periodColumns(request.data?.items) : []),
     { key: 'sender', title: t('formDesigner.sender'), cell: ({ senderName }) => senderName },
-    { key: 'state', title: t('formDesigner.state'), cell: ({ state }) => <ReplyStateBadge state={state} /> },
+    { key: 'state', title: t('formDesigner.state'), ...statusCell(describeReplyState) },
     { key: 'at', title: t('formDesigner.submittedAt'), cell: ({ submittedAt }) => dateTimeText(submittedAt) },
   ]
   const fieldIn = (version: number, key: string): DesignField | undefined => designOf(version).fields.find((field) => field.key === key)
@@ -65,7 +66,7 @@ export function ReplyList({ form, period, isWithheld }: ListProps & { isWithheld
   const answerColumns = designOf(form.liveVersion)
     .fields.filter(({ prefill }) => prefill !== 'NAME' && prefill !== 'ORGANISATION')
     .slice(0, maxAnswerColumns)
-    .map((field): Column<ReplyRow> => ({
+    .map((field): ListColumn<ReplyRow> => ({
       key: `answer ${field.key}`,
       title: headingOf(field),
       number: field.type === 'NUMBER',
@@ -108,7 +109,7 @@ export function MissingUnits({ form, period, mayRemind }: ListProps & { mayRemin
     toast(outcome + (unreachable > 0 ? t('formDesigner.unreachable', { unreachable }) : ''))
   }
   const request = usePagedOperation(listMissingUnits, { params, query: { period, q: filters.chosen.name } })
-  const columns: Column<Unit>[] = [
+  const columns: ListColumn<Unit>[] = [
     { key: 'name', title: t('formDesigner.unit'), cell: ({ name }) => name },
     ...(period === undefined
       ? []

@@ -12,8 +12,8 @@ import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../../ui/list/DataTable.tsx'
+import { statusCell } from '../../../ui/list/renderCell.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { AgencyForm } from './AgencyForm.tsx'
@@ -125,10 +125,10 @@ function StoredAgency({ organisationId, id, onClose }: { organisationId: string;
   )
 }
 
-function useColumns(): Column<Row>[] {
+function useColumns(): ListColumn<Row>[] {
   const t = useT()
   return [
-    { key: 'name', title: t('directory.name'), cell: ({ name }) => <b>{name}</b> },
+    { key: 'name', title: t('directory.name'), isBold: true, cell: ({ name }) => name },
     { key: 'kind', title: t('directory.kind'), cell: ({ kind }) => t(`directory.kinds.${kind}`), hideWhenNarrow: true },
     { key: 'area', title: t('directory.area'), cell: ({ areaName }) => placeName(areaName), hideWhenNarrow: true },
     { key: 'phone', title: t('directory.phone'), cell: ({ phone }) => phone || '—', hideWhenNarrow: true },
@@ -139,18 +139,18 @@ function useColumns(): Column<Row>[] {
         const heads = staff.filter(({ isHead }) => isHead).length
         return staff.length === 0 ? t('directory.views.unstaffed') : t('directory.staffCount', { heads, officers: staff.length - heads })
       },
+      exportAs: {
+        [t('lists.headCount')]: ({ staff }) => staff.filter(({ isHead }) => isHead).length,
+        [t('lists.officerCount')]: ({ staff }) => staff.filter(({ isHead }) => !isHead).length,
+      },
     },
     {
       key: 'receiver',
       title: t('directory.receiver'),
-      cell: ({ id, receiver }) => {
-        if (receiver === null) return <StatusBadge tone="bad">{t('directory.nobody')}</StatusBadge>
-        return receiver.id === id ? (
-          <StatusBadge tone="ok">{t('directory.itself')}</StatusBadge>
-        ) : (
-          <StatusBadge tone="wait">{t('directory.standIn', { name: receiver.name })}</StatusBadge>
-        )
-      },
+      ...statusCell(({ id, receiver }) => {
+        if (receiver === null) return ['bad', t('directory.nobody')]
+        return receiver.id === id ? ['ok', t('directory.itself')] : ['wait', t('directory.standIn', { name: receiver.name })]
+      }),
     },
   ]
 }

@@ -11,7 +11,7 @@ import { pathTo } from '../../../ui/urls.ts'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../../ui/list/DataTable.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
 import { ChangeForm } from './ChangeForm.tsx'
 import { type ChangeRow, ChangeRecord } from './ChangeRecord.tsx'
@@ -89,7 +89,7 @@ function PendingApprovals({ organisationId }: { organisationId: string }) {
   ))
 }
 
-function useChangeColumns(): Column<ChangeRow>[] {
+function useChangeColumns(): ListColumn<ChangeRow>[] {
   const t = useT()
   const language = useLanguage()
   return [
@@ -101,6 +101,7 @@ function useChangeColumns(): Column<ChangeRow>[] {
           <b>{row.documentNo}</b> {row.voided && <StatusBadge tone="calm">{t('console.change.voided')}</StatusBadge>}
         </>
       ),
+      value: ({ documentNo, voided }) => (voided ? `${documentNo} ${t('console.change.voided')}` : documentNo),
     },
     { key: 'kind', title: t('console.change.kind'), cell: (row) => t(changeKinds.words[row.change.kind]) },
     { key: 'organisation', title: t('console.change.organisation'), cell: (row) => placeName(row.organisationName) },

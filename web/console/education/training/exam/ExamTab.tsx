@@ -4,24 +4,23 @@ import { admittedStates, type Learner } from '#contract/education/classes'
 import { type AttemptRow, getExam } from '#contract/education/exams'
 import { formatPeriod } from '../../../../shared/education/training/lessons.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { translate, useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
+import { type Status, statusCell } from '../../../ui/list/renderCell.tsx'
 import type { ClassTabProps } from '../classProps.ts'
 import { PaperButtons } from '../PaperButtons.tsx'
 import { Analysis } from './Analysis.tsx'
 import { ExamForm } from './ExamForm.tsx'
 import { Marking } from './Marking.tsx'
 
-function Outcome({ attempts }: { attempts: readonly AttemptRow[] }): ReactElement {
-  const t = useT()
-  if (attempts.some(({ hasLateAnswers }) => hasLateAnswers)) return <StatusBadge tone="late">{t('classes.exam.late')}</StatusBadge>
-  if (attempts.some(({ submittedAt, mark }) => submittedAt !== null && mark === null))
-    return <StatusBadge tone="late">{t('classes.exam.toMark')}</StatusBadge>
-  if (attempts.some(({ isPassed }) => isPassed)) return <StatusBadge tone="ok">{t('classes.exam.passed')}</StatusBadge>
-  if (attempts.some(({ submittedAt }) => submittedAt === null)) return <StatusBadge tone="wait">{t('classes.exam.running')}</StatusBadge>
-  return <StatusBadge tone="calm">{t(attempts.length === 0 ? 'classes.exam.notTaken' : 'classes.exam.failed')}</StatusBadge>
+function describeOutcome(attempts: readonly AttemptRow[]): Status {
+  if (attempts.some(({ hasLateAnswers }) => hasLateAnswers)) return ['late', translate('classes.exam.late')]
+  if (attempts.some(({ submittedAt, mark }) => submittedAt !== null && mark === null)) return ['late', translate('classes.exam.toMark')]
+  if (attempts.some(({ isPassed }) => isPassed)) return ['ok', translate('classes.exam.passed')]
+  if (attempts.some(({ submittedAt }) => submittedAt === null)) return ['wait', translate('classes.exam.running')]
+  return ['calm', translate(attempts.length === 0 ? 'classes.exam.notTaken' : 'classes.exam.failed')]
 }
 
 /** The exam and its marks, in roster order. */
@@ -46,11 +45,11 @@ export function ExamTab({ params, detail, heading }: ClassTabProps): ReactElemen
       empty={t(exam === null ? 'classes.exam.none' : 'classes.learners.empty')}
       idOf={(row) => row.memberId}
       columns={[
-        { key: 'name', title: t('classes.name'), cell: (row) => <b>{row.name}</b> },
+        { key: 'name', title: t('classes.name'), isBold: true, cell: (row) => row.name },
         { key: 'unit', title: t('classes.unit'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
         { key: 'attempts', title: t('classes.exam.attempts'), number: true, hideWhenNarrow: true, cell: (row) => attemptsOf(row).length },
         { key: 'mark', title: t('classes.exam.mark'), number: true, cell: (row) => bestMark(row) ?? '—' },
-        { key: 'state', title: t('classes.state'), cell: (row) => <Outcome attempts={attemptsOf(row)} /> },
+        { key: 'state', title: t('classes.state'), ...statusCell((row) => describeOutcome(attemptsOf(row))) },
       ]}
       renderActions={(open) => (
         <>

@@ -16,7 +16,6 @@ import { useFilters } from '../../../ui/list/filters.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { QueryTable } from '../../../ui/list/QueryTable.tsx'
 import { RuleExplanation } from '../../../ui/list/RuleExplanation.tsx'
-import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { useUrlState } from '../../../ui/urls.ts'
 import { OpenPlannedClass, PlanItemForm, type YearParams } from './PlanItemForm.tsx'
 
@@ -62,16 +61,15 @@ export function TrainingPlan(): ReactElement {
       idOf={(row) => row.id}
       columns={[
         { key: 'month', title: t('classes.plan.month'), cell: (row) => t('classes.plan.monthNumber', row) },
-        { key: 'title', title: t('classes.title'), cell: (row) => <b>{row.title}</b> },
+        { key: 'title', title: t('classes.title'), isBold: true, cell: (row) => row.title },
         { key: 'need', title: t('classes.plan.need'), hideWhenNarrow: true, cell: ({ need }) => need && t(needKinds.words[need]) },
         { key: 'hours', title: t('classes.hours'), number: true, cell: (row) => row.hours },
         { key: 'places', title: t('classes.places'), number: true, cell: (row) => row.places },
         {
           key: 'state',
           title: t('classes.state'),
-          cell: ({ classId }) => (
-            <StatusBadge tone={classId ? 'ok' : 'wait'}>{t(classId ? 'classes.plan.opened' : 'classes.plan.notOpened')}</StatusBadge>
-          ),
+          cell: ({ classId }) => t(classId ? 'classes.plan.opened' : 'classes.plan.notOpened'),
+          tone: ({ classId }) => (classId ? 'ok' : 'wait'),
         },
       ]}
       adds={{ words: t('classes.plan.new'), newId: () => newIdFor(`plan-item.${params.organisationId}`) }}
@@ -162,7 +160,7 @@ function NeedList({ params, kind }: { params: YearParams; kind: NeedKind }): Rea
         empty={t('classes.plan.noNeeds')}
         idOf={(row) => row.id}
         columns={[
-          { key: 'name', title: t('classes.name'), cell: (row) => <b>{row.name}</b> },
+          { key: 'name', title: t('classes.name'), isBold: true, cell: (row) => row.name },
           { key: 'unit', title: t('classes.unit'), cell: (row) => placeName(row.organisationName) },
           { key: 'hours', title: t('classes.plan.missingHours'), number: true, cell: (row) => row.missingHours },
           { key: 'due', title: t('classes.plan.dueOn'), cell: (row) => formatDate(row.dueOn, language) },

@@ -2,21 +2,20 @@ import { gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../../ui/list/DataTable.tsx'
 import { type GatheringListRow, stateTones } from './rows.ts'
 
 /** @param showsOrganisation adds the organisation column, for a list that covers several organisations */
-export function useGatheringColumns(showsOrganisation: boolean): Column<GatheringListRow>[] {
+export function useGatheringColumns(showsOrganisation: boolean): ListColumn<GatheringListRow>[] {
   const t = useT()
   const language = useLanguage()
-  const columns: (Column<GatheringListRow> | false)[] = [
+  const columns: (ListColumn<GatheringListRow> | false)[] = [
     {
       key: 'at',
       title: t('console.gathering.at'),
       cell: (row) => (row.imported === true ? formatDate : formatDateTime)(row.plannedStart, language),
     },
-    { key: 'title', title: t('console.gathering.title'), cell: (row) => <b>{row.title}</b> },
+    { key: 'title', title: t('console.gathering.title'), isBold: true, cell: (row) => row.title },
     {
       key: 'kinds',
       title: t('console.gathering.kinds'),
@@ -32,13 +31,9 @@ export function useGatheringColumns(showsOrganisation: boolean): Column<Gatherin
     {
       key: 'state',
       title: t('console.gathering.state'),
-      cell: (row) => (
-        <>
-          <StatusBadge tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</StatusBadge>
-          {row.imported === true && <span className="tag">{t('shared.imported')}</span>}
-          {row.lateEntry && <span className="tag">{t('console.gathering.late')}</span>}
-        </>
-      ),
+      cell: (row) => t(gatheringStates.words[row.state]),
+      tone: (row) => stateTones[row.state],
+      tags: (row) => [row.imported === true && t('shared.imported'), row.lateEntry && t('console.gathering.late')],
     },
     {
       key: 'attendanceCount',

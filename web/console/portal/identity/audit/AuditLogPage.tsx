@@ -12,7 +12,7 @@ import { usePagedOperation } from '../../../../shared/query.ts'
 import { useFileDownload } from '../../../../shared/download.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { useUrlState } from '../../../ui/urls.ts'
-import type { Column } from '../../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../../ui/list/DataTable.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
@@ -78,13 +78,13 @@ export function AuditLogPage() {
   )
 }
 
-function useEntryColumns(): Column<Entry>[] {
+function useEntryColumns(): ListColumn<Entry>[] {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
   return [
     { key: 'at', title: t('console.looked.at'), cell: (row) => formatDateTime(row.at, language) },
-    { key: 'who', title: t('console.looked.who'), cell: (row) => <b>{row.actorName}</b> },
+    { key: 'who', title: t('console.looked.who'), isBold: true, cell: (row) => row.actorName },
     { key: 'what', title: t('console.looked.what'), cell: (row) => localize(row.what) },
     {
       key: 'post',

@@ -6,10 +6,10 @@ import { formatDate } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
-import type { Column } from '../../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../../ui/list/DataTable.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
+import { renderCell } from '../../../ui/list/renderCell.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { type Account, AccountActions } from './AccountActions.tsx'
 import './translations.ts'
@@ -28,7 +28,7 @@ export function StaffAccountsPage(): ReactElement {
     },
   })
   const request = usePagedOperation(listStaffAccounts, { query: { ...filters.chosen, q: filters.chosen.q?.trim(), limit: 50 } })
-  const columns: Column<Account>[] = [
+  const columns: ListColumn<Account>[] = [
     { key: 'name', title: t('signInPolicy.person'), namesRow: true, cell: ({ name }) => name },
     { key: 'phone', title: t('signInPolicy.phone'), cell: ({ phone }) => phone },
     {
@@ -40,11 +40,8 @@ export function StaffAccountsPage(): ReactElement {
     {
       key: 'factor',
       title: t('signInPolicy.factor'),
-      cell: ({ hasSecondFactor }) => (
-        <StatusBadge tone={hasSecondFactor ? 'ok' : 'wait'}>
-          {t(hasSecondFactor ? 'signInPolicy.enrolled' : 'signInPolicy.only.unenrolled')}
-        </StatusBadge>
-      ),
+      cell: ({ hasSecondFactor }) => t(hasSecondFactor ? 'signInPolicy.enrolled' : 'signInPolicy.only.unenrolled'),
+      tone: ({ hasSecondFactor }) => (hasSecondFactor ? 'ok' : 'wait'),
     },
     {
       key: 'used',
@@ -55,20 +52,17 @@ export function StaffAccountsPage(): ReactElement {
     {
       key: 'state',
       title: t('signInPolicy.state'),
-      cell: ({ suspension }) => (
-        <StatusBadge tone={suspension ? 'bad' : 'ok'}>
-          {t(suspension ? suspensionCauses.words[suspension.cause] : 'signInPolicy.active')}
-        </StatusBadge>
-      ),
+      cell: ({ suspension }) => t(suspension ? suspensionCauses.words[suspension.cause] : 'signInPolicy.active'),
+      tone: ({ suspension }) => (suspension ? 'bad' : 'ok'),
     },
   ]
   const renderAccount = (account: Account): ReactElement => (
     <div className="stack">
       <dl className="facts">
-        {columns.map(({ key, title, cell }) => (
-          <div key={key}>
-            <dt>{title}</dt>
-            <dd>{cell(account)}</dd>
+        {columns.map((column) => (
+          <div key={column.key}>
+            <dt>{column.title}</dt>
+            <dd>{renderCell(column, account)}</dd>
           </div>
         ))}
         {account.suspension?.reason && (

@@ -5,8 +5,7 @@ import type { Vocabulary } from '#contract/vocabulary'
 import { categories, itemLevels, itemStatuses, itemTypes } from '#procedures/services'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useFilters } from '../../../ui/list/filters.tsx'
-import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../../ui/list/DataTable.tsx'
 
 type Row = ReturnsOf<typeof listItems>['items'][number]
 
@@ -20,7 +19,7 @@ export function useItemFilters() {
   })
 }
 
-export function useItemColumns(): Column<Row>[] {
+export function useItemColumns(): ListColumn<Row>[] {
   const t = useT()
   const localize = useLocalize()
   const labelOf = ({ words }: Vocabulary, value: string | null) => t(words[value ?? ''] ?? { zh: '—', en: '—' })
@@ -33,6 +32,7 @@ export function useItemColumns(): Column<Row>[] {
           <b>{localize(name)}</b> {example && <span className="tag">{t('catalogue.example')}</span>}
         </>
       ),
+      value: ({ name }) => localize(name),
     },
     { key: 'category', title: t('catalogue.category'), cell: ({ category }) => labelOf(categories, category), hideWhenNarrow: true },
     { key: 'type', title: t('catalogue.type'), cell: ({ type }) => (type === null ? t('catalogue.life') : labelOf(itemTypes, type)) },
@@ -47,18 +47,14 @@ export function useItemColumns(): Column<Row>[] {
     {
       key: 'checked',
       title: t('catalogue.checked'),
-      cell: ({ isConfirmed }) => (
-        <StatusBadge tone={isConfirmed ? 'calm' : 'wait'}>{t(isConfirmed ? 'catalogue.confirmed' : 'catalogue.unconfirmed')}</StatusBadge>
-      ),
+      cell: ({ isConfirmed }) => t(isConfirmed ? 'catalogue.confirmed' : 'catalogue.unconfirmed'),
+      tone: ({ isConfirmed }) => (isConfirmed ? 'calm' : 'wait'),
     },
     {
       key: 'status',
       title: t('catalogue.status'),
-      cell: ({ status }) => (
-        <StatusBadge tone={status === 'IN_USE' ? 'ok' : status === 'CANCELLED' ? 'calm' : 'wait'}>
-          {status === 'AHEAD' ? t('catalogue.stands.ahead') : labelOf(itemStatuses, status)}
-        </StatusBadge>
-      ),
+      cell: ({ status }) => (status === 'AHEAD' ? t('catalogue.stands.ahead') : labelOf(itemStatuses, status)),
+      tone: ({ status }) => (status === 'IN_USE' ? 'ok' : status === 'CANCELLED' ? 'calm' : 'wait'),
     },
   ]
 }

@@ -12,17 +12,19 @@ import '../../../../shared/public-services/stations/translations.ts'
 import { CaseDetailPane } from '../../../core/cases/CaseDetailPane.tsx'
 import { useToday } from '../../../ui/field/today.ts'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
-import type { Column } from '../../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../../ui/list/DataTable.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
 import './round.css'
 
 type Errand = ReturnsOf<typeof listRound>['items'][number]
 
-function useColumns(): Column<Errand>[] {
+function useColumns(): ListColumn<Errand>[] {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
   const today = useToday()
+  const detailsOf = ({ errand, words, what }: Errand): string =>
+    [errand === 'COLLECT' || errand === 'DELIVER' ? localize(words) : '', localize(what)].filter(Boolean).join(' · ')
   return [
     {
       key: 'house',
@@ -35,22 +37,25 @@ function useColumns(): Column<Errand>[] {
           </span>
         </div>
       ),
+      value: ({ house, name, phone }) => [house, name, phone].filter(Boolean).join(' '),
     },
     {
       key: 'errand',
       title: t('stations.round.errand'),
-      cell: ({ errand, words, what }) => (
+      cell: (row) => (
         <div className="errand errand-to-tick">
-          <b>{t(errands.words[errand])}</b>
-          <span>{[errand === 'COLLECT' || errand === 'DELIVER' ? localize(words) : '', localize(what)].filter(Boolean).join(' · ')}</span>
+          <b>{t(errands.words[row.errand])}</b>
+          <span>{detailsOf(row)}</span>
         </div>
       ),
+      value: (row) => `${t(errands.words[row.errand])} ${detailsOf(row)}`,
     },
     {
       key: 'due',
       title: t('stations.round.due'),
       hideWhenNarrow: true,
       cell: ({ due }) => due !== null && <span className={due < today ? 'late' : undefined}>{formatDate(due, language)}</span>,
+      value: ({ due }) => due && formatDate(due, language),
     },
   ]
 }

@@ -10,10 +10,9 @@ import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { newIdFor } from '../../../../shared/form/draft.ts'
 import { dateText } from '../../../ui/dates.ts'
 import { useToday } from '../../../ui/field/today.ts'
-import type { Column } from '../../../ui/list/DataTable.tsx'
+import type { ListColumn } from '../../../ui/list/DataTable.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
-import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { StandardDetail, type StandardRow } from './StandardDetail.tsx'
@@ -23,10 +22,10 @@ import './translations.ts'
 const tones = { EXPIRED: 'late', CURRENT: 'ok', AHEAD: 'wait', MISSING: 'wait', REPLACED: 'calm' } as const
 
 /** The headings are those of the import, so an exported list can be filled in and imported. */
-function useColumns(): Column<StandardRow>[] {
+function useColumns(): ListColumn<StandardRow>[] {
   const t = useT()
   return [
-    { key: 'name', title: t('standards.service'), cell: ({ name }) => <b>{t(name)}</b> },
+    { key: 'name', title: t('standards.service'), isBold: true, cell: ({ name }) => t(name) },
     { key: 'kind', title: t('standards.kind'), cell: ({ kind }) => t(standardKinds.words[kind]) },
     { key: 'area', title: t('standards.area'), cell: ({ areaName }) => areaName },
     { key: 'text', title: t('standards.text'), cell: ({ text }) => text, hideWhenNarrow: true },
@@ -36,7 +35,8 @@ function useColumns(): Column<StandardRow>[] {
     {
       key: 'state',
       title: t('standards.state'),
-      cell: ({ state }) => <StatusBadge tone={tones[state]}>{t(standardStates.words[state])}</StatusBadge>,
+      cell: ({ state }) => t(standardStates.words[state]),
+      tone: ({ state }) => tones[state],
     },
   ]
 }
