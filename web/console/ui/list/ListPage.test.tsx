@@ -53,7 +53,7 @@ test('the column settings hide and restore a column, and Escape returns to their
   await findHeading('题干')
   const all = listHeadings()
   await click(screen.getByLabelText('列设置'))
-  const checkbox = await screen.findByLabelText('专题', { selector: '.column-chooser input' })
+  const checkbox = await screen.findByLabelText(/^专题/, { selector: '.column-chooser input' })
   await click(checkbox)
   await expect.poll(listHeadings).toEqual(all.filter((title) => title !== '专题'))
   expect(location.search).toBe('?hideColumns=topic')
