@@ -20,7 +20,7 @@ const withUnit = (title: string, unit = ''): string => (title.includes(unit) ? t
 
 /** Returns the headings of an exported file. */
 export const listExportTitles = <Row>(columns: readonly ListColumn<Row>[]): string[] =>
-  columns.flatMap(({ title, exportUnit, exportAs }) => (exportAs ? Object.keys(exportAs) : [withUnit(String(title), exportUnit)]))
+  columns.flatMap(({ title, exportUnit, exportAs }) => (exportAs ? Object.keys(exportAs) : [withUnit(title as string, exportUnit)]))
 
 /** Returns a row of an exported file, with ISO dates and registered place names. The dash of an unknown value becomes an empty cell. */
 export function listExportValues<Row>(columns: readonly ListColumn<Row>[], row: Row): ExportedRow {
