@@ -1,5 +1,5 @@
 import type { Lesson } from '#contract/education/timetable'
-import { dayOf, formatDateTime, formatMonthDay, timeOf } from '../../dates.ts'
+import { dayOf, formatDate, formatDateTime, formatMonthDay, timeOf, today } from '../../dates.ts'
 import type { Language } from '../../i18n.ts'
 
 export function formatPeriod({ startsAt, endsAt }: Pick<Lesson, 'startsAt' | 'endsAt'>, language: Language): string {
@@ -7,8 +7,11 @@ export function formatPeriod({ startsAt, endsAt }: Pick<Lesson, 'startsAt' | 'en
   return `${formatDateTime(startsAt, language)}–${isOneDay ? timeOf(endsAt) : formatDateTime(endsAt, language)}`
 }
 
-export const formatClassDays = ({ firstDay, lastDay }: Record<'firstDay' | 'lastDay', string>, language: Language): string =>
-  [...new Set([firstDay, lastDay])].map((day) => formatMonthDay(day, language)).join('–')
+/** Formats as 12月17日–12月19日. The first day has its year unless that is the current one. */
+export function formatClassDays({ firstDay, lastDay }: Record<'firstDay' | 'lastDay', string>, language: Language): string {
+  const first = (firstDay.slice(0, 4) === today().slice(0, 4) ? formatMonthDay : formatDate)(firstDay, language)
+  return firstDay === lastDay ? first : `${first}–${formatMonthDay(lastDay, language)}`
+}
 
 /** Returns the lesson that is on or comes next, or else the last one. */
 export const findCurrentLesson = <Row extends Lesson>(lessons: readonly Row[]): Row | undefined =>
