@@ -66,6 +66,7 @@ test('a draft that another tab has sent is refused once, and can then be sent as
   const sent = loadDraft(accountId, 'case.wish') as { answers: object }
   await press('提交')
   await screen.findByRole('heading', { name: '待审核' })
+  const firstCase = location.pathname
 
   saveDraft(accountId, 'case.wish', { ...sent, answers: { ...sent.answers, what: '想要一双雨鞋' } })
   navigate('/services/wish/apply?q=check')
@@ -73,6 +74,7 @@ test('a draft that another tab has sent is refused once, and can then be sent as
   await screen.findByText(/该记录此前已保存/)
   await press('提交')
   await screen.findByRole('heading', { name: '待审核' })
+  expect(location.pathname).not.toBe(firstCase)
 })
 
 test('applying in person clears the numbers of another applicant', async () => {
