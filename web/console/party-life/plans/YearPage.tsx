@@ -22,7 +22,7 @@ export function YearPage({ organisation }: { organisation: Organisation }): Reac
   const links = (['kits', 'offers'] as const).map((key) => ({
     key,
     href: `${pathTo(organisation.id, 'year')}?view=${key}`,
-    name: t(`console.${key}.title`),
+    name: t(key === 'kits' ? 'console.kits.title' : 'console.offers.title'),
     current: key === view,
   }))
   return <List organisationId={organisation.id} above={<TabLinks isBar label={t(pageTitle('year'))} links={links} />} />
