@@ -12,7 +12,8 @@ import { checkPage, signInDevice, type TestSite } from '../testSite.ts'
 /** Waits until the player's time has advanced by a second. */
 async function expectPlaying(page: Page): Promise<void> {
   const video = page.locator('.player video')
-  await video.evaluate((element: HTMLVideoElement) => Object.assign(element, { muted: true }).play())
+  // The browser aborts `play` if the player attaches its source just then.
+  await expect.poll(() => video.evaluate((element: HTMLVideoElement) => Object.assign(element, { muted: true }).play())).toBeUndefined()
   const currentTime = () => video.evaluate((element: HTMLVideoElement) => element.currentTime)
   const start = await currentTime()
   await expect.poll(currentTime).toBeGreaterThan(start + 1)
