@@ -8,7 +8,8 @@ const modulesDir = join(import.meta.dirname, '../../modules')
 /** The files that page by themselves, by reason. */
 const exceptions: Readonly<Record<string, string>> = {
   'a page is merged from several queries, each with its own index': `
-    core/cases/list.ts core/cases/publicCases.ts directory/members/list.ts directory/organisations/change.ts
+    core/cases/list.ts core/cases/officeList.ts core/cases/officeSearch.ts core/cases/publicCases.ts
+    directory/members/list.ts directory/organisations/change.ts
     directory/organisations/search.ts party-life/meetings/search.ts`,
   'an inner query chooses the page, so that only its rows are joined and described': `
     administration/activation/routes.ts command/layers/read.ts public-services/reports/worklist.ts public-services/services/directory.ts`,

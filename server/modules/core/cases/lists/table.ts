@@ -5,7 +5,7 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { type Context, createMatcher, type Node, type Services, validationError } from '#platform'
 import { isChosen, isMember } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
-import { listOfficeCases } from '../list.ts'
+import { listOfficeCases } from '../officeList.ts'
 import { filterPages } from './filterPages.ts'
 import { getListLayout } from './layout.ts'
 
