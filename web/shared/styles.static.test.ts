@@ -99,7 +99,7 @@ test.each([
 })
 
 test('the cells of the console’s tables show dates with `dateText` or `dateTimeText`', () => {
-  const otherFormat = /\bcell: .*=> (.*format(Timestamp|MonthDay)\(\w|(row\.)?\w+(On|At|Until)( \?\? '—')?(,| \}))/
+  const otherFormat = /\bcell: .*=> (.*format(Timestamp|MonthDay|DateTime)\(\w|(row\.)?\w+(On|At|Until)( \?\? '—')?(,| \}))/
   const cells = read(/^console\b.*(?<!\.test)\.tsx?$/).flatMap(([file, text]) =>
     text.split('\n').flatMap((line) => (otherFormat.test(line) ? [`${file} ${line.trim()}`] : [])),
   )

@@ -2,12 +2,11 @@
 import type { ReactElement } from 'react'
 import { announcementStates, listReceivedAnnouncements, listSentAnnouncements } from '#contract/administration/announcements'
 import { statusOf } from '../../../shared/administration/announcements/received.ts'
-import { formatDateTime } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { newIdFor } from '../../../shared/form/draft.ts'
-import { dateText } from '../../ui/dates.ts'
+import { dateText, dateTimeText } from '../../ui/dates.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
@@ -67,7 +66,6 @@ export function AnnouncementsPage(): ReactElement {
 
 function ReceivedList(): ReactElement {
   const t = useT()
-  const language = useLanguage()
   const parts = useListParts()
   const filters = useFilters({ ...parts.filters, unsigned: { type: 'yes', is: 'true', label: t('announcements.onlyUnsigned') } })
   const request = useList(listReceivedAnnouncements, { query: { q: filters.chosen.q, unsigned: filters.chosen.unsigned } })
@@ -82,7 +80,7 @@ function ReceivedList(): ReactElement {
         { key: 'title', title: t('announcements.title'), namesRow: true, cell: (row) => row.title },
         { key: 'issuerName', title: t('announcements.issuer'), cell: (row) => row.issuerName },
         { key: 'recipient', title: t('announcements.recipient'), hideWhenNarrow: true, cell: (row) => placeName(row.organisationName) },
-        { key: 'sendAt', title: t('announcements.sendAt'), cell: (row) => formatDateTime(row.receivedAt, language) },
+        { key: 'sendAt', title: t('announcements.sendAt'), cell: (row) => dateTimeText(row.receivedAt) },
         { key: 'dueOn', title: t('announcements.dueOn'), cell: ({ dueOn }) => dateText(dueOn) },
         {
           key: 'state',
@@ -103,7 +101,6 @@ function ReceivedList(): ReactElement {
 
 function SentList(): ReactElement {
   const t = useT()
-  const language = useLanguage()
   const parts = useListParts()
   const filters = useFilters({
     ...parts.filters,
@@ -133,7 +130,7 @@ function SentList(): ReactElement {
         {
           key: 'sendAt',
           title: t('announcements.sendAt'),
-          cell: ({ sendAt }) => (sendAt === null ? '—' : formatDateTime(sendAt, language)),
+          cell: ({ sendAt }) => dateTimeText(sendAt),
         },
         { key: 'dueOn', title: t('announcements.dueOn'), cell: ({ dueOn }) => dateText(dueOn) },
         {

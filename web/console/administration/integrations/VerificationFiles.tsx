@@ -10,9 +10,9 @@ import {
 } from '#contract/administration/integrations'
 import type { ReturnsOf } from '#contract/operation'
 import { call } from '../../../shared/client.ts'
-import { formatDateTime } from '../../../shared/dates.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction, useOperation } from '../../../shared/query.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { FileButton } from '../../ui/field/FileButton.tsx'
 import { DataTable } from '../../ui/list/DataTable.tsx'
 import type { Column } from '../../ui/list/tableProps.ts'
@@ -22,7 +22,6 @@ type VerificationFile = ReturnsOf<typeof listVerificationFiles>['items'][number]
 
 export function VerificationFiles({ organisationId }: { organisationId: string }): ReactElement {
   const t = useT()
-  const language = useLanguage()
   const params = { organisationId }
   const request = useOperation(listVerificationFiles, { params })
   const { run, busy, problem } = useAsyncAction((change: () => Promise<unknown>) => change())
@@ -43,7 +42,7 @@ export function VerificationFiles({ organisationId }: { organisationId: string }
         </a>
       ),
     },
-    { key: 'uploadedAt', title: t('integrations.verification.uploadedAt'), cell: ({ uploadedAt }) => formatDateTime(uploadedAt, language) },
+    { key: 'uploadedAt', title: t('integrations.verification.uploadedAt'), cell: ({ uploadedAt }) => dateTimeText(uploadedAt) },
     {
       key: 'actions',
       title: t('integrations.verification.actions'),

@@ -12,12 +12,12 @@ import {
 } from '#contract/administration/knowledge'
 import { emptyReply, questionFields, replyFields, toReplyBody } from '../../../shared/administration/knowledge/forms.ts'
 import { QuestionView } from '../../../shared/administration/knowledge/QuestionView.tsx'
-import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../../shared/form/draft.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -26,7 +26,6 @@ import { useToast } from '../../ui/toast.tsx'
 
 export function QuestionList({ box, tabs }: { box: 'received' | 'asked'; tabs: ReactElement }): ReactElement {
   const t = useT()
-  const language = useLanguage()
   const request = useList(box === 'asked' ? listAskedQuestions : listReceivedQuestions, { query: {} })
   const askPane = (text: string) => ({ title: t('knowledge.ask'), body: <AskForm text={text} /> })
   function questionPane(id: string) {
@@ -52,7 +51,7 @@ export function QuestionList({ box, tabs }: { box: 'received' | 'asked'; tabs: R
         { key: 'text', title: t('knowledge.title.ANSWER'), namesRow: true, cell: (row) => row.text },
         { key: 'askerName', title: t('knowledge.asker'), hideWhenNarrow: true, cell: (row) => row.askerName },
         { key: 'office', title: t('knowledge.office'), hideWhenNarrow: true, cell: (row) => placeName(row.officeName) },
-        { key: 'askedAt', title: t('knowledge.askedAt'), hideWhenNarrow: true, cell: (row) => formatDateTime(row.askedAt, language) },
+        { key: 'askedAt', title: t('knowledge.askedAt'), hideWhenNarrow: true, cell: (row) => dateTimeText(row.askedAt) },
         {
           key: 'state',
           title: t('knowledge.state'),

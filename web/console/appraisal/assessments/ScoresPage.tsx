@@ -5,14 +5,14 @@ import { Suspense, useState } from 'react'
 import { sessionStates } from '#contract/appraisal/assessments'
 import type { ReturnsOf } from '#contract/operation'
 import { goOnWithout, listProgress } from '#contract/appraisal/sessions'
-import { formatDateTime } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { RoomRecord } from '../../../shared/core/rooms/lazy.ts'
 import { PanelMarks } from '../../../shared/appraisal/assessments/sessions/Calibration.tsx'
 import { PanelProgress, SessionStepLog } from '../../../shared/appraisal/assessments/sessions/parts.tsx'
 import { followMilliseconds, isLive, tones } from '../../../shared/appraisal/assessments/sessions/translations.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
@@ -30,7 +30,7 @@ const hasEnded = (row: Row) => row.state !== 'WAITING' && !isLive(row)
 const isCounted = ({ standing }: Expert) => standing === 'GIVEN' || standing === 'AWAITED'
 
 function SessionProgress(chosen: SelectedAssessment) {
-  const [t, language] = [useT(), useLanguage()]
+  const t = useT()
   const address = useUrlState()
   const request = useOperation(listProgress, { params: chosen.params }, { refetchInterval: 2 * followMilliseconds })
   const open = request.data?.items.find(({ id }) => id === address.get('session'))
@@ -54,7 +54,7 @@ function SessionProgress(chosen: SelectedAssessment) {
               key: 'time',
               hideWhenNarrow: true,
               title: t('sessions.office.time'),
-              cell: ({ startsAt }) => startsAt && formatDateTime(startsAt, language),
+              cell: ({ startsAt }) => startsAt && dateTimeText(startsAt),
             },
             {
               key: 'state',

@@ -6,12 +6,12 @@ import { useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import { articleStatuses, deleteDraft, getDraft, getDraftFile, listDrafts } from '#contract/media/newsEditing'
 import { callForFile } from '../../../shared/client.ts'
-import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
+import { dateTimeText } from '../../ui/dates.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
@@ -27,7 +27,6 @@ const tones = { DRAFT: 'calm', IN_REVIEW: 'wait', RETURNED: 'late', SCHEDULED: '
 
 export function DraftList({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const language = useLanguage()
   const [, navigate] = useLocation()
   const filters = useFilters({
     q: { type: 'text', label: t('newsroom.searchTitles') },
@@ -52,7 +51,7 @@ export function DraftList({ organisationId }: { organisationId: string }) {
         },
         { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name), hideWhenNarrow: true },
         { key: 'editorName', title: t('newsroom.editor'), cell: ({ editorName }) => editorName, hideWhenNarrow: true },
-        { key: 'updatedAt', title: t('newsroom.updatedAt'), cell: ({ updatedAt }) => formatDateTime(updatedAt, language) },
+        { key: 'updatedAt', title: t('newsroom.updatedAt'), cell: ({ updatedAt }) => dateTimeText(updatedAt) },
       ]}
       renderActions={() => (
         <Button type="primary" icon={<PlusOutlined aria-hidden />} onClick={() => navigate(editorPath(newId()))}>

@@ -4,12 +4,12 @@ import { useState } from 'react'
 import type { z } from 'zod'
 import { builtInChannels } from '#contract/media/news'
 import { deletePlacement, listOwnChannels, listPlacements, type Placement, putPlacement, putSubmission } from '#contract/media/newsEditing'
-import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { useDraft } from '../../../shared/form/draft.ts'
 import { FormError } from '../../ui/field/FormError.tsx'
@@ -26,7 +26,6 @@ type Params = { organisationId: string; articleId: string }
 
 export function PublishedList({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const language = useLanguage()
   const filters = useFilters({ q: { type: 'text', label: t('newsroom.searchTitles') }, channelId: useChannelFilter(organisationId) })
   const request = usePagedOperation(listPlacements, { params: { organisationId }, query: filters.chosen })
   return (
@@ -46,7 +45,7 @@ export function PublishedList({ organisationId }: { organisationId: string }) {
         },
         { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name) },
         { key: 'from', title: t('newsroom.publisher'), cell: ({ organisationName }) => placeName(organisationName), hideWhenNarrow: true },
-        { key: 'published', title: t('newsroom.publishedAt'), cell: ({ publishedAt }) => formatDateTime(publishedAt, language) },
+        { key: 'published', title: t('newsroom.publishedAt'), cell: ({ publishedAt }) => dateTimeText(publishedAt) },
       ]}
       panes={{
         article(articleId) {

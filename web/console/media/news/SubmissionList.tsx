@@ -1,11 +1,11 @@
 /** Articles that subordinates have submitted to this organisation's channels, and those that it has submitted to superiors. */
 import type { z } from 'zod'
 import { decideSubmission, listOwnChannels, listSubmissions, type Submission, submissionStates } from '#contract/media/newsEditing'
-import { formatDateTime } from '../../../shared/dates.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { optionsFrom } from '../../../shared/questions.ts'
 import { useDraft } from '../../../shared/form/draft.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
@@ -21,7 +21,6 @@ const tones = { PENDING: 'wait', ACCEPTED: 'ok', DECLINED: 'calm' } as const
 
 export function SubmissionList({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const language = useLanguage()
   const filters = useFilters({
     direction: {
       type: 'one of',
@@ -52,7 +51,7 @@ export function SubmissionList({ organisationId }: { organisationId: string }) {
         { key: 'state', title: t('newsroom.status'), ...statusCell(statusOf) },
         { key: 'side', title: otherSide, cell: otherSideOf },
         { key: 'channel', title: t('newsroom.field.channelId'), cell: ({ channel }) => t(channel.name), hideWhenNarrow: true },
-        { key: 'submittedAt', title: t('newsroom.submission.at'), cell: ({ submittedAt }) => formatDateTime(submittedAt, language) },
+        { key: 'submittedAt', title: t('newsroom.submission.at'), cell: ({ submittedAt }) => dateTimeText(submittedAt) },
       ]}
       panes={{
         submission(submissionId) {

@@ -8,6 +8,7 @@ import { formatDateTime } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
 import { translate, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { useUrlState } from '../../ui/urls.ts'
 import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -53,9 +54,8 @@ const describeDecision = ({ admitted }: { admitted: boolean }): Status =>
 function useDoorColumns(): ListColumn<DoorCheck>[] {
   const t = useT()
   const localize = useLocalize()
-  const language = useLanguage()
   return [
-    { key: 'at', title: t('console.floating.door.at'), cell: (row) => formatDateTime(row.at, language) },
+    { key: 'at', title: t('console.floating.door.at'), cell: (row) => dateTimeText(row.at) },
     {
       key: 'name',
       title: t('console.floating.name'),

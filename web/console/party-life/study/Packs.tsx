@@ -2,10 +2,11 @@
 import type { z } from 'zod'
 import { getPartFile, listPublished, partKinds, type PublishedPackRow } from '#contract/party-life/study'
 import { buildMediaUrl } from '../../../shared/buildMediaUrl.ts'
-import { formatDate, formatDateTime } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import type { ListColumn } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { PackForm } from './LazyPackForm.tsx'
@@ -72,7 +73,7 @@ function useColumns(): ListColumn<PackRow>[] {
       key: 'published',
       title: t('console.study.published'),
       hideWhenNarrow: true,
-      cell: (row) => (row.isPublished ? formatDateTime(row.publishedAt, language) : '—'),
+      cell: (row) => (row.isPublished ? dateTimeText(row.publishedAt) : '—'),
     },
     {
       key: 'expires',

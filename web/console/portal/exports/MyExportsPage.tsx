@@ -1,8 +1,8 @@
 import type { ReactElement } from 'react'
 import { exportLimits } from '#contract/portal/exports'
-import { formatDateTime } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import type { Column } from '../../ui/list/DataTable.tsx'
 import { QueryTable } from '../../ui/list/QueryTable.tsx'
 import { JobActions, JobState } from './jobParts.tsx'
@@ -13,14 +13,13 @@ import './translations.ts'
 export function MyExportsPage(): ReactElement {
   const t = useT()
   const localize = useLocalize()
-  const language = useLanguage()
   const request = useExportJobs()
   const columns: Column<Job>[] = [
     { key: 'content', title: t('exports.content'), namesRow: true, cell: (job) => <b>{localize(job.title)}</b> },
     { key: 'organisation', title: t('exports.organisation'), cell: (job) => placeName(job.organisationName) },
     { key: 'state', title: t('exports.state'), cell: (job) => <JobState job={job} /> },
-    { key: 'createdAt', title: t('exports.createdAt'), hideWhenNarrow: true, cell: (job) => formatDateTime(job.createdAt, language) },
-    { key: 'expiresAt', title: t('exports.expiresAt'), cell: (job) => (isActive(job) ? '—' : formatDateTime(job.expiresAt, language)) },
+    { key: 'createdAt', title: t('exports.createdAt'), hideWhenNarrow: true, cell: (job) => dateTimeText(job.createdAt) },
+    { key: 'expiresAt', title: t('exports.expiresAt'), cell: (job) => (isActive(job) ? '—' : dateTimeText(job.expiresAt)) },
     { key: 'actions', title: t('exports.actions'), cell: (job) => <JobActions job={job} /> },
   ]
   return (

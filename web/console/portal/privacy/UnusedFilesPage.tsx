@@ -1,10 +1,11 @@
 /** 未使用的文件: the user's uploads that no record holds. */
 import type { ReactElement } from 'react'
 import { deleteFile, listUnusedFiles } from '#contract/portal/files'
-import { formatDate, formatDateTime } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { formatBytes } from '../../../shared/formatBytes.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
+import { dateTimeText } from '../../ui/dates.ts'
 import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/FormError.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -38,7 +39,7 @@ export function UnusedFilesPage(): ReactElement {
           key: 'createdAt',
           title: t('privacy.unused.uploadedAt'),
           hideWhenNarrow: true,
-          cell: (row) => formatDateTime(row.createdAt, language),
+          cell: (row) => dateTimeText(row.createdAt),
         },
         {
           key: 'deletesOn',

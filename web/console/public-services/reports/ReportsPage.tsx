@@ -9,13 +9,14 @@ import { countCases } from '#contract/portal/overview'
 import { listReports, reportCounts, type ReportRow, reportViews } from '#contract/public-services/dispatch'
 import { categories, type HandlingUnit, handlingUnits } from '#procedures/reports'
 import { call, type Problem } from '../../../shared/client.ts'
-import { formatDateTime, formatTimestamp } from '../../../shared/dates.ts'
+import { formatTimestamp } from '../../../shared/dates.ts'
 import { placeName } from '../../../shared/directory/areas/placeName.ts'
-import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
 import { useOperation, usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
 import { toReportMarks, reportCategoryName, reportTone } from '../../../shared/public-services/reports/marks.ts'
 import { useSession } from '../../../shared/session.tsx'
+import { dateTimeText } from '../../ui/dates.ts'
 import { TabLinks } from '../../ui/TabLinks.tsx'
 import { useUrlState } from '../../ui/urls.ts'
 import { useToast } from '../../ui/toast.tsx'
@@ -162,7 +163,6 @@ function AreaTotalNote({ organisationId }: { organisationId: string }) {
 /** @param ticked ids of the selected rows, or undefined if this view has no bulk assignment */
 function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: string[]) => void): ListColumn<Row>[] {
   const t = useT()
-  const language = useLanguage()
   function unitOf({ proposed, unitName, mentions, state }: Row): string {
     if (proposed !== null && ticked !== undefined) return t('reports.proposed', { unit: t(handlingUnits[proposed as HandlingUnit]) })
     return (unitName && placeName(unitName)) ?? (mentions && state === 'NEW' ? t('reports.mentions') : '—')
@@ -213,7 +213,7 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
         [t('lists.submitted')]: ({ madeAt }) => formatTimestamp(madeAt),
         [t('reports.due')]: ({ dueAt }) => dueAt && formatTimestamp(dueAt),
       },
-      cell: ({ dueAt }) => (dueAt === null ? '—' : formatDateTime(dueAt, language)),
+      cell: ({ dueAt }) => dateTimeText(dueAt),
       tone: ({ dueAt, late }) => (dueAt !== null && late ? 'late' : undefined),
     },
     {

@@ -2,11 +2,10 @@ import { Link, useLocation } from 'wouter'
 import { agreementStates, listAgreements } from '#contract/portal/agreements'
 import { changeKinds, listChanges, putChange } from '#contract/directory/organisations'
 import { voidChange } from '#contract/directory/organisationVoiding'
-import { formatDateTime } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
-import { dateText } from '../../../ui/dates.ts'
+import { dateText, dateTimeText } from '../../../ui/dates.ts'
 import { pathTo } from '../../../ui/urls.ts'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
@@ -91,7 +90,6 @@ function PendingApprovals({ organisationId }: { organisationId: string }) {
 
 function useChangeColumns(): ListColumn<ChangeRow>[] {
   const t = useT()
-  const language = useLanguage()
   return [
     {
       key: 'no',
@@ -108,6 +106,6 @@ function useChangeColumns(): ListColumn<ChangeRow>[] {
     { key: 'decided', title: t('console.change.decidedOn'), cell: (row) => dateText(row.decidedOn), hideWhenNarrow: true },
     { key: 'effective', title: t('console.change.effectiveOn'), cell: (row) => dateText(row.effectiveOn) },
     { key: 'by', title: t('console.change.byName'), cell: (row) => row.byName, hideWhenNarrow: true },
-    { key: 'at', title: t('console.change.at'), cell: (row) => formatDateTime(row.at, language), hideWhenNarrow: true },
+    { key: 'at', title: t('console.change.at'), cell: (row) => dateTimeText(row.at), hideWhenNarrow: true },
   ]
 }

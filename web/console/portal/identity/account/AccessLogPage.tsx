@@ -1,9 +1,9 @@
 import type { z } from 'zod'
 import { type AuditEntry, listWhoLooked } from '#contract/portal/identity'
-import { formatDateTime } from '../../../../shared/dates.ts'
-import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
+import { dateTimeText } from '../../../ui/dates.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { type Column, DataTable } from '../../../ui/list/DataTable.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
@@ -29,9 +29,8 @@ export function AccessLogPage() {
 function useAccessLogColumns(): Column<z.output<typeof AuditEntry>>[] {
   const t = useT()
   const localize = useLocalize()
-  const language = useLanguage()
   return [
-    { key: 'at', title: t('console.looked.at'), cell: (row) => formatDateTime(row.at, language) },
+    { key: 'at', title: t('console.looked.at'), cell: (row) => dateTimeText(row.at) },
     { key: 'who', title: t('console.looked.who'), cell: (row) => <b>{row.actorName}</b> },
     { key: 'post', title: t('console.looked.post'), cell: (row) => row.post },
     { key: 'what', title: t('console.looked.what'), cell: (row) => localize(row.operationName) },

@@ -1,10 +1,11 @@
 import { Button, Checkbox } from 'antd'
 import { useState } from 'react'
 import { listSessions, revokeSession } from '#contract/portal/identity'
-import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
+import { dateTimeText } from '../../../ui/dates.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
@@ -40,7 +41,7 @@ export function Devices() {
             idOf={(session) => session.id}
             columns={[
               { key: 'name', title: t('console.devices.name'), cell: (session) => session.deviceName || t('console.devices.unnamed') },
-              { key: 'since', title: t('console.devices.since'), cell: (session) => formatDateTime(session.createdAt, language) },
+              { key: 'since', title: t('console.devices.since'), cell: (session) => dateTimeText(session.createdAt) },
               { key: 'seen', title: t('console.devices.seen'), cell: (session) => formatDate(session.usedOn, language) },
               {
                 key: 'act',

@@ -5,11 +5,11 @@ import type { z } from 'zod'
 import { auditKindNames, type AuditRecord, exportEntries, listEntries } from '#contract/portal/audit'
 import { type Role, roleNames, roles } from '#contract/roles'
 import { callForFile } from '../../../../shared/client.ts'
-import { formatDateTime } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
 import { useFileDownload } from '../../../../shared/download.ts'
+import { dateTimeText } from '../../../ui/dates.ts'
 import { FormError } from '../../../ui/field/FormError.tsx'
 import { useUrlState } from '../../../ui/urls.ts'
 import type { ListColumn } from '../../../ui/list/DataTable.tsx'
@@ -81,9 +81,8 @@ export function AuditLogPage() {
 function useEntryColumns(): ListColumn<Entry>[] {
   const t = useT()
   const localize = useLocalize()
-  const language = useLanguage()
   return [
-    { key: 'at', title: t('console.looked.at'), cell: (row) => formatDateTime(row.at, language) },
+    { key: 'at', title: t('console.looked.at'), cell: (row) => dateTimeText(row.at) },
     { key: 'who', title: t('console.looked.who'), isBold: true, cell: (row) => row.actorName },
     { key: 'what', title: t('console.looked.what'), cell: (row) => localize(row.what) },
     {

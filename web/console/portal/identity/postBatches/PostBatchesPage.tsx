@@ -1,10 +1,10 @@
 /** Post batches (批量授岗): the list of batches in scope, or the batch named in the URL. */
 import type { z } from 'zod'
 import { listPostBatches, type PostBatch, postBatchStates } from '#contract/portal/postBatches'
-import { formatDateTime } from '../../../../shared/dates.ts'
 import { placeName } from '../../../../shared/directory/areas/placeName.ts'
-import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useT } from '../../../../shared/i18n.ts'
 import { useSession } from '../../../../shared/session.tsx'
+import { dateTimeText } from '../../../ui/dates.ts'
 import { useUrlState } from '../../../ui/urls.ts'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { SplitView } from '../../../ui/list/SplitView.tsx'
@@ -25,7 +25,6 @@ export function PostBatchesPage() {
 
 function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeof PostBatch>>[] {
   const t = useT()
-  const language = useLanguage()
   return [
     { key: 'title', title: t('postBatches.title'), cell: (batch) => <b>{batch.title}</b> },
     { key: 'organisation', title: t('postBatches.organisation'), cell: (batch) => placeName(batch.organisationName) },
@@ -40,7 +39,7 @@ function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeo
       key: 'createdAt',
       title: t('postBatches.createdAt'),
       hideWhenNarrow: true,
-      cell: (batch) => formatDateTime(batch.createdAt, language),
+      cell: (batch) => dateTimeText(batch.createdAt),
     },
     {
       key: 'state',
